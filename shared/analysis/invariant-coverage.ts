@@ -67,12 +67,15 @@ export function watchCoverage(mission: MissionModel, round: RoundStart): Coverag
       getOrInsert(folds, kind, () => []).push(fact => fold(state, fact as never, checker, cluster))
     }
   }
-  const outcomeOf = ({ coverage, state, violationCount }: TrackedInvariant, nowMs: SimMs): InvariantOutcome => {
+  const outcomeOf = (invariant: TrackedInvariant, nowMs: SimMs): InvariantOutcome => {
+    const { coverage, state, isSafety, violationCount } = invariant
     if (violationCount > 0) return { state: 'broken', times: violationCount }
     const open = coverage.pendingUntilMs?.(state, cluster) ?? []
     const running = open.filter(atMs => atMs > nowMs)
     const times = state.exercisedCount + open.length - running.length
-    if (times > 0) return { state: 'kept', times }
+    // A liveness property is undecided while the cluster owes something, whatever it has delivered before.
+    const isUndecided = !isSafety && !ended && running.length > 0
+    if (times > 0 && !isUndecided) return { state: 'kept', times }
     if (running.length === 0) return { state: 'untried' }
     const atMs = Math.min(...running)
     return { state: 'due', atMs: ended || atMs === Infinity ? null : atMs }

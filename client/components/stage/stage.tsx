@@ -4,6 +4,7 @@ import { parseRenderer } from '../../phaser/detect-webgl.ts'
 import { computeGroupQuorums, computePartitionLines, SIDE_LABEL_PX } from '../../phaser/groups.ts'
 import type {
   NodePositions,
+  Point,
   StageControls,
   StageHandle,
   StageOptions,
@@ -65,6 +66,13 @@ export function Stage(props: StageProps) {
   const quorums = computeGroupQuorums(scene, partitionLines, width)
   const locate = (target: StageTarget) => handle.current?.locate?.(target) ?? null
 
+  /** Passes a link on with its outer end, so that a menu beside that point covers neither of its nodes. */
+  function pick(target: StageTarget, point: Point): void {
+    const ends = target.kind === 'link' ? target.nodes.flatMap(node => locate({ kind: 'node', node }) ?? []) : []
+    const middle = (container.current?.clientWidth ?? 0) / 2
+    latest.current.onPick?.(target, ends.sort((a, b) => Math.abs(b.x - middle) - Math.abs(a.x - middle))[0] ?? point)
+  }
+
   useLayoutEffect(() => {
     if (props.revision !== undefined) setScene(props.scene())
   }, [props.revision])
@@ -89,7 +97,7 @@ export function Stage(props: StageProps) {
       : import('../../phaser/mount.ts')
     loading
       .then(({ mountStage }) => {
-        if (!isUnmounted) handle.current = mountStage(element, options, () => latest.current)
+        if (!isUnmounted) handle.current = mountStage(element, options, () => ({ ...latest.current, onPick: pick }))
       })
       .catch(() => {
         if (!isUnmounted) setHasFailed(true)
@@ -132,7 +140,7 @@ export function Stage(props: StageProps) {
         isVisible={hasFailed || props.showsText === true}
         pickable={hasFailed ? pickable.filter(kind => kind === 'node') : pickable}
         locate={locate}
-        onPick={target => onPick?.(target, locate(target) ?? { x: 0, y: 0 })}
+        onPick={target => pick(target, locate(target) ?? { x: 0, y: 0 })}
         onFocus={setFocused}
       />
       {root.current && !isLoading && scene.faults.length > 0 && (

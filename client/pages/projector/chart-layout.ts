@@ -1,5 +1,6 @@
 // Lays out the chart of safety against availability. Safety has four rows, by the number of root causes. A row is
 // divided into as many lanes as its marks need in order not to overlap, and the rows share the height accordingly.
+// In the last row, which has all higher numbers, a cluster with more causes is lower.
 // In a large class only a few clusters have a mark, and each row ends with a histogram of all its clusters.
 // Lengths are in the units of the chart's view box.
 
@@ -121,6 +122,8 @@ interface Entry extends Place {
 
 interface Lane {
   spans: Span[]
+  /** The root causes of each cluster whose solid mark is in the lane. Null if it has no such mark. */
+  causes: number | null
   /** The height, relative to that of a lane with solid marks. */
   weight: number
   y: number
@@ -161,10 +164,10 @@ function labelSpans(entry: Entry, radius: number, fontSize: number): LabelPlace[
 const withClearance = ({ side, span: [from, to] }: LabelPlace): Span =>
   side === 'left' ? [from - LABEL_CLEARANCE, to] : [from, to + LABEL_CLEARANCE]
 
-/** Returns the first lane in which all spans are free, after adding one if necessary. */
-function takeLane(lanes: Lane[], spans: readonly Span[], weight: number): Lane {
-  const free = lanes.find(lane => spans.every(span => isFree(lane, span)))
-  const lane = free ?? { spans: [], weight, y: 0 }
+/** Returns the first lane that has room and, unless `causes` is null, that count. Adds a lane if necessary. */
+function takeLane(lanes: Lane[], spans: readonly Span[], causes: number | null): Lane {
+  const free = lanes.find(lane => (causes ?? lane.causes) === lane.causes && spans.every(span => isFree(lane, span)))
+  const lane = free ?? { spans: [], causes, weight: causes === null ? THIN_LANE : 1, y: 0 }
   if (free === undefined) lanes.push(lane)
   lane.spans.push(...spans)
   return lane
@@ -175,23 +178,24 @@ function packLanes(entries: readonly Entry[], radius: number, fontSize: number, 
   const rows = Array.from({ length: ROW_COUNT }, (): Lane[] => [])
   const solid = entries.map(entry => {
     const lanes = rows[entry.row] ?? []
+    const { causes } = entry.result.safety
     const mark = markSpan(entry, radius)
     const options = labelSpans(entry, radius, fontSize)
     const fitting = options.find(option =>
-      lanes.some(lane => isFree(lane, mark) && isFree(lane, withClearance(option))),
+      lanes.some(lane => lane.causes === causes && isFree(lane, mark) && isFree(lane, withClearance(option))),
     )
     const label = fitting ?? options[0] ?? { side: 'left' as const, span: mark }
-    return { entry, label, lane: takeLane(lanes, [mark, withClearance(label)], 1) }
+    return { entry, label, lane: takeLane(lanes, [mark, withClearance(label)], causes) }
   })
   const placed = solid.map(item => {
     const { previous, row } = item.entry
     const previousLane =
       previous === null || previous.row === row
         ? item.lane
-        : takeLane(rows[previous.row] ?? [], [around(previous.x, PREVIOUS_RADIUS)], THIN_LANE)
+        : takeLane(rows[previous.row] ?? [], [around(previous.x, PREVIOUS_RADIUS)], null)
     return { ...item, previousLane }
   })
-  if (hasHistograms) for (const lanes of rows) lanes.push({ spans: [], weight: HISTOGRAM.lanes, y: 0 })
+  if (hasHistograms) for (const lanes of rows) lanes.push({ spans: [], causes: null, weight: HISTOGRAM.lanes, y: 0 })
   return { rows, placed }
 }
 
@@ -249,7 +253,10 @@ function swapLanes(lanes: Lane[], upper: number, lower: number): void {
   if (a !== undefined && b !== undefined) [lanes[upper], lanes[lower]] = [b, a]
 }
 
-/** Swaps two lanes of a row wherever that lowers the number of crossed labels. A histogram stays at the bottom. */
+/**
+ * Swaps two lanes of a row wherever that lowers the number of crossed labels. A histogram stays at the bottom, and no
+ * cluster gets above one with fewer causes.
+ */
 function reorderLanes(rows: readonly Lane[][], countCrossedLabels: () => number): void {
   let countMin = countCrossedLabels()
   for (const lanes of rows) {
@@ -257,7 +264,9 @@ function reorderLanes(rows: readonly Lane[][], countCrossedLabels: () => number)
     for (let lower = 1; lower < markLaneCount; lower++)
       for (let upper = 0; upper < lower && countMin > 0; upper++) {
         swapLanes(lanes, upper, lower)
-        const count = countCrossedLabels()
+        const causes = lanes.flatMap(lane => lane.causes ?? [])
+        const isRanked = causes.every((own, index) => own >= (causes[index - 1] ?? 0))
+        const count = isRanked ? countCrossedLabels() : Infinity
         if (count < countMin) countMin = count
         else swapLanes(lanes, upper, lower)
       }
@@ -317,7 +326,7 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
     if (cramped.x > CHART.width / 2) axis.right -= GAP
     else axis.left += GAP
   }
-  const entries = named.map(entryOf).toSorted((a, b) => b.x - a.x)
+  const entries = named.map(entryOf).toSorted((a, b) => a.result.safety.causes - b.result.safety.causes || b.x - a.x)
 
   // Smaller marks may need fewer lanes, so shrink them only until they fit.
   const hasNotes = named.some(result => noteOf(result) !== '')

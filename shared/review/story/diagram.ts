@@ -131,7 +131,10 @@ function toBar(request: TracedRequest, { labels, harmed }: Scene, toMs: SimMs): 
 }
 
 function kindOfFault(fault: TracedFault, ids: readonly NodeId[]): FaultSpan['kind'] {
-  if (!actsOnNodes(fault)) return fault.start.type !== 'hold' && blocksAnyLink(fault, ids) ? 'partition' : 'link'
+  // A zigzag would say that the other nodes cannot reach across a single link either.
+  const isOneOfManyLinks = ids.length > 2 && new Set(fault.start.links.flat()).size === 2
+  if (!actsOnNodes(fault))
+    return fault.start.type !== 'hold' && !isOneOfManyLinks && blocksAnyLink(fault, ids) ? 'partition' : 'link'
   return ids.some(node => nodeEffectOf(fault.start, node, { ids, phase: 0 }) !== null) ? 'node' : 'clock'
 }
 

@@ -48,6 +48,16 @@ function findCollisions({ marks, rows, radius, fontSize }: ChartLayout): string[
 }
 
 describe('layOutChart', () => {
+  test('puts a cluster with more causes lower, also within the last row', () => {
+    const causes = [7, 3, 5, 3, 4]
+    const { marks } = layOutChart(
+      causes.map((count, index) => result(index, 90 - 15 * index, count)),
+      [],
+    )
+    const heights = marks.map(({ y, result: { safety } }) => [safety.causes, y] as const)
+    expect(heights.filter(([count, y]) => heights.some(([other, otherY]) => other < count && otherY >= y))).toEqual([])
+  })
+
   test('chooses the row by root causes, with three or more in the last', () => {
     const { marks } = layOutChart([result(0, 90), result(1, 80, 1), result(2, 70, 2), result(3, 60, 7)], [])
     expect(marks.map(({ row }) => row)).toEqual([0, 1, 2, 3])

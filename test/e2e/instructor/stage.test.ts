@@ -54,6 +54,14 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
     await expect.poll(async () => (await pixelsOf(page)) === before).toBe(false)
   })
 
+  test('opens the menu of a link beside both of its nodes', async () => {
+    const { page } = await openStage()
+    const ends = [await locateOnStage(page, { node: 'D' }), await locateOnStage(page, { node: 'E' })]
+    await clickOnStage(page, { link: 'D E' })
+    const { x, width } = (await page.locator('.stage-menu').boundingBox())!
+    expect(ends.filter(end => end.x > x - 25 && end.x < x + width + 25)).toEqual([])
+  })
+
   test('highlights and picks every link of a stage that CSS has scaled, and then sleeps', async () => {
     const { page } = await openStage({ deviceScaleFactor: 2 })
     await page.locator('.stage-body').evaluate(({ style }) => (style.transform = 'scale(0.7)'))

@@ -56,7 +56,7 @@ describe('the puzzle step of a lesson', () => {
     expect(await sentences.textContent()).not.toContain('x?')
     await checkScreens('predict')
 
-    await pressSpaceFor(instructor, 'Uncover the future')
+    await pressSpaceFor(instructor, 'Show what happens')
     for (const page of [projector, ada, ben]) {
       await page.locator('.vote .is-right', { hasText: /200.*50/ }).waitFor()
       await page.getByText('gets “200” instead of “100”').waitFor()
@@ -76,7 +76,7 @@ describe('the puzzle step of a lesson', () => {
     await pressSpaceFor(instructor, 'Show an attack')
     await pressSpaceFor(instructor, 'Ask for a prediction')
     await projector.getByText(/What does the \w+ read return now/).waitFor()
-    await pressSpaceFor(instructor, 'Uncover the future')
+    await pressSpaceFor(instructor, 'Show what happens')
     await projector.locator('.vote .is-right').waitFor()
     await checkScreens('second answer')
 

@@ -104,7 +104,7 @@ async function playPuzzle({ instructor, projector, ana }: Term): Promise<void> {
   await pressSpaceFor(instructor, 'Ask for a prediction')
   await ana.locator('.question button').first().click()
   await projector.getByText(/^[1-9]\d* of \d+ have answered/).waitFor()
-  await pressSpaceFor(instructor, 'Uncover the future')
+  await pressSpaceFor(instructor, 'Show what happens')
   await projector.locator('.vote .is-right').waitFor()
 }
 

@@ -184,7 +184,7 @@ describe('the term table', () => {
   test('sorts by a column, and opens a worksheet by keyboard', async () => {
     const tab = await openGradedTerm()
     await expectRows(tab, [
-      [ONE, '100', '80 of 100', `80 ${termText.levels.target}`, '100'],
+      [ONE, '100', '80 of 100', `80 (${termText.levels.target})`, '100'],
       [NONE, '–', '0 of 100', '–', termText.parts.absent],
       [ONE, '0', termText.notes.ungraded({ count: 1 }), texts.toGrade, '0'],
     ])
@@ -222,7 +222,7 @@ describe('the term table', () => {
     profile.intercept = ({ url }) => (url.endsWith('/seatings') ? Response.json(JSON.parse(zeros)) : undefined)
     await expectRows(await profile.visit(path), [
       [ONE, '0', '0'],
-      [ONE, '0', `0 ${texts.away}`],
+      [ONE, '0', `0 (${texts.away})`],
     ])
   })
 
@@ -234,7 +234,7 @@ describe('the term table', () => {
     const profile = site.newProfile()
     profile.intercept = ({ url }) => (url.endsWith('/seatings') ? Response.json(JSON.parse(idle)) : undefined)
     const tab = await profile.visit(path)
-    const unexcused = [[NONE, '0', `0 ${termText.parts.idle}`], SCORED[1]!]
+    const unexcused = [[NONE, '0', `0 (${termText.parts.idle})`], SCORED[1]!]
     await expectRows(tab, unexcused)
     await tab.click('button', termText.parts.idle)
     await tab.find(`dialog a[href="/replay/${recordings[0]}#node=A"]`)

@@ -93,6 +93,16 @@ describe('watchCoverage', () => {
     expect([watcher.outcomeOf('safe'), watcher.isSafetyExercised()]).toEqual([outcome, isExercised])
   })
 
+  test('leaves a liveness property undecided until its last deadline or the end of the round', () => {
+    const stateAfter = (...facts: Fact[]) =>
+      coverageAfter([...timeouts(1), ...facts], [9], 'liveness').outcomeOf('safe').state
+    expect([stateAfter(), stateAfter(factOf('paused', { atMs: 9 })), stateAfter(factOf('ended'))]).toEqual([
+      'due',
+      'kept',
+      'kept',
+    ])
+  })
+
   test('does not take liveness for safety', () => {
     expect(coverageAfter(timeouts(1), [], 'liveness').isSafetyExercised()).toBe(false)
   })

@@ -18,6 +18,8 @@ function Moment({
   problem: Prefill
   t: ReflectionText
 }) {
+  const invariant =
+    incident.kind === 'left' ? undefined : getMissionIfLoaded(incident.mission)?.scoring.invariants[incident.invariant]
   return (
     <>
       <p>
@@ -27,11 +29,7 @@ function Moment({
         <p>{t.left({ node: incident.at })}</p>
       ) : (
         <p>
-          {t.violation}{' '}
-          <b>
-            {getMissionIfLoaded(incident.mission)?.scoring.invariants[incident.invariant]?.statement ??
-              incident.invariant}
-          </b>
+          {t.violation} <b>{invariant?.name ?? incident.invariant}.</b> {invariant?.statement}
         </p>
       )}
       <p class="quiet">{t.was[nodeState]({ node })}</p>

@@ -52,7 +52,7 @@ const pending = () => symbolWithLabel('…', termText.parts.pending)
 const withNote = (text: ComponentChildren, note: string | false) => (
   <>
     {text}
-    {note && <small> {note}</small>}
+    {note && <small> ({note})</small>}
   </>
 )
 
@@ -80,12 +80,13 @@ export function summaryColumns(term: TermTableData): TermColumn[] {
     },
   })
   const isPending = ({ participations }: StudentRow): boolean => participations.some(part => part.status === 'pending')
+  const attendance = column(
+    'attendance',
+    count => texts.of({ count, all: term.rounds.length }),
+    row => (isPending(row) ? pending() : quiet(termText.notes.openMatch)),
+  )
   const ofRounds = [
-    column(
-      'attendance',
-      count => texts.of({ count, all: term.rounds.length }),
-      row => (isPending(row) ? pending() : quiet(termText.notes.openMatch)),
-    ),
+    { ...attendance, subtitle: texts.roundsPlayed },
     column(
       'meanScore',
       (mean, { mixesRules }) => withNote(mean, mixesRules && termText.notes.mixesRules),

@@ -23,7 +23,7 @@ const newKeyCommand = (code: string): string => `netsplit classes new-key ${code
 
 /** Start page: opens a new class or returns to an existing one. */
 export function OpenClassPage({ onGradedClass }: { onGradedClass: () => void }) {
-  const [title, setTitle] = useState<string>(texts.open.defaultName)
+  const [title, setTitle] = useState('')
   const [isGraded, setIsGraded] = useState<boolean | null>(null)
   /** The typed key for opening classes, or null as long as the server has not asked for one. */
   const [key, setKey] = useState<string | null>(null)
@@ -51,7 +51,13 @@ export function OpenClassPage({ onGradedClass }: { onGradedClass: () => void }) 
     <CardPage title={texts.open.title}>
       <p class="quiet">{texts.open.description}</p>
       <Form onSubmit={() => void submit()}>
-        <InputField label={texts.open.field} value={title} maxLength={TITLE_LENGTH_MAX} onInput={setTitle} />
+        <InputField
+          label={texts.open.field}
+          value={title}
+          placeholder={texts.open.defaultName}
+          maxLength={TITLE_LENGTH_MAX}
+          onInput={setTitle}
+        />
         <ChoiceField
           question={texts.open.graded.question}
           value={isGraded}

@@ -89,6 +89,23 @@ describe('the diagram of a decision', { tags: 'slow' }, () => {
     expect(marks).toMatchObject([{ kind: 'correct', atMs: late.answeredAtMs }])
   })
 
+  test.each([
+    ['one link as no partition', { from: ['D', 'E'], to: ['D', 'E'] }, 'link'],
+    ['all links of a node as a partition', { from: ['D'], to: ['A', 'B', 'C', 'E'] }, 'partition'],
+  ])('draws a drop on %s', (_, links, kind) => {
+    const drop = {
+      do: 'fault',
+      atMs: 1_000,
+      type: 'loss',
+      params: { ...links, share: 100 },
+      durationMs: 30_000,
+    } as const
+    const recording = playDecisionCards(missions['quorum-store']!, { seed: 2, extraSteps: [drop], untilMs: 30_000 })
+    const diagrams = new ReplayDiagrams(runToCompletion(buildReplayRound({ ...replay(recording), fromCache: false })))
+    const faults = diagrams.divide('D', PANE).flatMap(interval => diagrams.drawInterval(interval, null, PANE).faults)
+    expect(new Set(faults.filter(({ label }) => label === 'Drop').map(fault => fault.kind))).toEqual(new Set([kind]))
+  })
+
   test('has fewer messages in a smaller pane', () => {
     const countIn = (size: typeof PANE): number =>
       drawAnswers('quorum-store', size).flatMap(({ diagram }) => diagram.messages).length
