@@ -162,6 +162,8 @@ interface PuzzleEntry<S extends MissionTypes> extends Partial<PuzzleSetup<S>> {
    * that it explains every win within the budget.
    */
   explain(win: Evidence<S>): Explanation | undefined
+  /** Replaces the series' fix, which must not bring a later patch with it: that could stop the attack in its place. */
+  fix?: Partial<PuzzleSetup<S>>
   text: {
     title: string
     /** An imperative, such as "Make both clients get ticket 101." */
@@ -245,7 +247,7 @@ export function defineSeries<S extends MissionTypes>({
   puzzles,
   ...series
 }: SeriesEntry<S>): Series {
-  const build = ({ id, attack, explain, text, ...changes }: PuzzleEntry<S>, unfixed?: Puzzle): Puzzle => ({
+  const build = ({ id, attack, explain, text, fix: ownFix, ...changes }: PuzzleEntry<S>, unfixed?: Puzzle): Puzzle => ({
     id,
     isFixed: unfixed !== undefined,
     ...(unfixed && { unfixed }),
@@ -253,7 +255,7 @@ export function defineSeries<S extends MissionTypes>({
     model: (model ?? null) as MissionModel | null,
     setup: applyChanges(
       applyChanges({ ...DEFAULTS, ...setup }, changes),
-      unfixed ? { misconceptions: [], ...fix } : {},
+      unfixed ? { misconceptions: [], ...(ownFix ?? fix) } : {},
     ) as unknown as PuzzleSetup,
     attack: attack.map(code => decodeMove(code) ?? fail(`the attack on ${id} has the malformed move "${code}"`)),
     budget: attack.length + 1,

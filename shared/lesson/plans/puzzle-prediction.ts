@@ -160,14 +160,19 @@ const withoutGoal = (diagram: SequenceDiagram): SequenceDiagram => ({
   marks: [],
 })
 
-/** Covers all that happens after the last move, or from `decidedMs` on if that is earlier. */
+/**
+ * Covers all that happens after the last move and the first messages, or from `decidedMs` on if that is earlier. A
+ * fault can start before anything is sent, and would alone leave the diagram empty.
+ */
 function coverFuture({ run, diagram }: AttackPicture, decidedMs: SimMs): DiagramView {
   const movesMs = run.attack.map(move => {
     if (isNodeMove(move)) return move.atMs
     const arrow = diagram.messages.find(({ id }) => id === move.message)
     return (arrow?.fate === 'lost' ? arrow.endMs : arrow?.sentMs) ?? 0
   })
-  const untilMs = Math.max(0, Math.min(Math.max(...movesMs), decidedMs - 1))
+  const firstSentMs = Math.min(...diagram.messages.map(({ sentMs }) => sentMs))
+  const firstEndsMs = diagram.messages.flatMap(({ sentMs, endMs }) => (sentMs === firstSentMs ? endMs : []))
+  const untilMs = Math.max(0, Math.min(Math.max(...movesMs, ...firstEndsMs), decidedMs - 1))
   // A bar names the node that will answer it.
   const asPending = ({ firstNode, ...bar }: RequestBar): RequestBar => ({
     ...bar,

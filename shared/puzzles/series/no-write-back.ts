@@ -90,10 +90,12 @@ export const noWriteBack = defineSeries<QuorumStoreTypes>({
       tools: { partition: 3_000, restart: 1_000 },
       attack: ['partition A 400', 'restart A 4400'],
       explain,
+      fix: { rules: [...resending.rules, t.rules.writeBack] },
       text: t.unfinishedWrite,
     },
   ],
-  fix: { ...resending, rules: [...resending.rules, t.rules.writeBack] },
+  // Resending would spread the write before the first read, which would then have nothing to write back.
+  fix: { rules: [texts.rules.write, texts.rules.read, t.rules.writeBack] },
   ending: t.ending,
   source: {
     title: 'Apache Cassandra: Read repair',

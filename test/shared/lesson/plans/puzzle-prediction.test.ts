@@ -75,6 +75,23 @@ describe('a prediction', () => {
     expect(new Set(predictions.map(({ position }) => position))).toEqual(new Set([0, 1, 2]))
   })
 
+  test.each(['no-write-back', 'unfinished-write'])('about %s shows the write-back that it explains', async id => {
+    for (const { attack } of findAllWins(gameWith(id), gameWith(id).puzzle.attack.length)) {
+      const { uncovered } = await predict(id, attack.map(encodeMove))
+      const { fromMs, toMs } = uncovered.requests[1]!
+      const duringRead = uncovered.messages.filter(({ sentMs }) => fromMs < sentMs && sentMs < toMs)
+      expect(
+        duringRead.map(({ label }) => label),
+        attack.map(encodeMove).join(),
+      ).toContain('store 200')
+    }
+  })
+
+  test('shows what a fault does to the first messages', async () => {
+    const { diagram, untilMs } = (await predict('no-write-back')).covered
+    expect(diagram.messages.filter(({ endMs }) => endMs <= untilMs).map(({ fate }) => fate)).toEqual(['lost', 'lost'])
+  })
+
   test('asks for the final state if the harm lasts', async () =>
     expect((await predict('half-transfer')).answer).toContain('committed'))
 
