@@ -1,10 +1,11 @@
 // Compare screens on a student's laptop. During the question it shows only the student's own board at the cluster's
-// split. The answer says who was cut off, and puts a board from the other side beside it.
+// split, and when each peer was last heard. The answer says who was cut off, and adds a board from the other side.
 
 import { useMemo, useState } from 'preact/hooks'
+import type { RoundTrace } from '#shared/analysis/round-trace.ts'
 import type { ScreensPart } from '#shared/classroom/lesson/slides.ts'
 import type { NodeScreen, RoundMoments } from '#shared/review/moments/moments.ts'
-import { arrivalBeforeSplit, nodesAcross, sideOf } from '#shared/review/moments/split.ts'
+import { arrivalBeforeSplit, nodesAcross, sideOf, silencesAt } from '#shared/review/moments/split.ts'
 import type { Split } from '#shared/review/moments/split.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -25,6 +26,7 @@ const COMPACT_QUERY = '(max-width: 63.25em), (max-height: 36em)'
 interface CompareScreensProps {
   mission: Mission
   moments: RoundMoments
+  trace: RoundTrace
   split: Split
   /** The student's node. */
   node: NodeId
@@ -48,7 +50,7 @@ function Card({ mission, split, part, screen }: CompareScreensProps & { screen: 
 }
 
 function Question(props: CompareScreensProps) {
-  const { mission, moments, split, node, names } = props
+  const { mission, moments, trace, split, node, names } = props
   const { atMs } = split
   const screen = useMemo(() => moments.screenAt(node, atMs), [moments, node, atMs])
   const size = useMediaQuery(COMPACT_QUERY) ? COMPACT_BOARD : WIDE_BOARD
@@ -57,6 +59,11 @@ function Question(props: CompareScreensProps) {
       <section class="compare-own" aria-label={texts.own}>
         <NodeBoard mission={mission} screen={screen} viewer={{ isOwn: true, names }} size={size} />
         <Card {...props} screen={screen} />
+        <ul class="compare-silences">
+          {silencesAt(trace, node, atMs).map(({ peer, silenceMs }) => (
+            <li key={peer}>{silenceMs === null ? texts.neverHeard({ peer }) : texts.lastHeard({ peer, silenceMs })}</li>
+          ))}
+        </ul>
       </section>
       <footer>
         <p>{texts.instruction}</p>

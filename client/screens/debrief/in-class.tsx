@@ -70,7 +70,7 @@ function EvaluatedDebrief({ id, node, screensPart, evaluation, ...props }: Evalu
   const comparison = useMemo(() => {
     const split = screensPart === null ? null : findSplit(mission, results.trace)
     const round = { mission, recording, endMs: recordingEndMs(recording) }
-    return split && { split, moments: new RoundMoments(round, results) }
+    return split && { split, trace: results.trace, moments: new RoundMoments(round, results) }
   }, [results, screensPart === null])
   const onReplay = (hash: string): void => void window.open(pathTo(`/replay/${id}${hash}`), '_blank', 'noopener')
   if (screensPart === null || comparison === null || (hasContinued && screensPart === 'answer'))

@@ -73,6 +73,19 @@ export function findSplit(mission: Mission, trace: RoundTrace): Split | null {
   return splits.find(({ atMs }) => isEveryNodeRunning(trace, atMs)) ?? null
 }
 
+/** Returns for how long a node had heard nothing from each peer at an instant. Null if it had never heard from it. */
+export function silencesAt({ facts, nodes }: RoundTrace, node: NodeId, atMs: SimMs) {
+  const deliveries = facts
+    .filter(fact => fact.kind === 'delivered')
+    .filter(fact => fact.node === node && fact.atMs <= atMs)
+  return nodes
+    .filter(peer => peer !== node)
+    .map(peer => {
+      const last = deliveries.findLast(({ from }) => from === peer)
+      return { peer, silenceMs: last === undefined ? null : atMs - last.atMs }
+    })
+}
+
 /** Returns the side of a split on which a node was, or null if it was on neither. */
 export const sideOf = ({ minority, majority }: Split, node: NodeId): 'minority' | 'majority' | null =>
   minority.includes(node) ? 'minority' : majority.includes(node) ? 'majority' : null

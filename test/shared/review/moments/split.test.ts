@@ -4,7 +4,7 @@ import { stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import { missions } from '#shared/missions/index.ts'
 import { faultBetween, partitionBetween } from '#shared/missions/kit/stages.ts'
 import type { NodeScreen } from '#shared/review/moments/moments.ts'
-import { arrivalBeforeSplit, findSplit, nodesAcross } from '#shared/review/moments/split.ts'
+import { arrivalBeforeSplit, findSplit, nodesAcross, silencesAt } from '#shared/review/moments/split.ts'
 import type { Split } from '#shared/review/moments/split.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 import { tierOf } from '../../../helpers/missions.ts'
@@ -87,4 +87,11 @@ test.each([
   const event = { on: 'request', request: { atMs: arrivalMs + aheadMs } }
   const screen = { atMs: split.atMs, self: { clockMs: split.atMs + aheadMs }, situation: { event } } as NodeScreen
   expect(arrivalBeforeSplit(split, screen)).toBe(expected)
+})
+
+test('silencesAt shows that only the peers on the same side were heard during a partition', () => {
+  const mission = withPlan(missions['quorum-store']!, [partitionBetween(20_000, 60_000, 'B', 'D')])
+  const { trace } = playCardClass(mission, { seed: 1, stage: 'guided', nodes: 5, durationMs: 70_000 }).watcher
+  const heard = silencesAt(trace, 'A', 59_999).filter(({ silenceMs }) => silenceMs !== null && silenceMs < 40_000)
+  expect(heard.map(({ peer }) => peer)).toEqual(['C', 'E'])
 })
