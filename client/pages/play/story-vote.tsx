@@ -26,7 +26,7 @@ export function StoryVote({ screen, question, renderVote }: StoryVoteProps) {
     <div class="story-vote">
       <header>
         <h2>{screen.headline}</h2>
-        <StorySource isExample={screen.isExample} />
+        {screen.isExample ? <StorySource isExample /> : <span>{sequenceTexts.source.anyCluster}</span>}
         <Button onClick={() => setShowsText(!showsText)}>
           {showsText ? sequenceTexts.showPicture : sequenceTexts.showText}
         </Button>

@@ -62,7 +62,7 @@ describe('the story on the projector', () => {
     await projector.find('.is-question .ballot-legend [role=status]')
     const student = await site.visit(`/play?code=${code}#name=Late`)
     await student.find('.story-vote .seq-drawing')
-    await student.find('.story-vote', sequenceText.source.cluster)
+    await student.find('.story-vote', sequenceText.source.anyCluster)
     expect(student.all('.seq-mistake, .seq-wrong')).toEqual([])
     await student.click('button', sequenceText.showText)
     await student.find('.seq-sentences li')
