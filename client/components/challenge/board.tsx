@@ -203,6 +203,11 @@ export function ChallengeBoard(props: ChallengeBoardProps) {
             triedValues={attempts.map(({ setting }) => setting[id] ?? slider.min)}
           />
         ))}
+        {run?.evidence.some(({ riskySide }) => riskySide !== undefined) && (
+          <p class="challenge-legend" aria-hidden="true">
+            <span class="challenge-zone" /> {texts.zones}
+          </p>
+        )}
       </div>
       <div class="challenge-footer">
         {children}
