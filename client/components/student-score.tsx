@@ -41,6 +41,7 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
   const isEarlier = isOfEarlierRule(moves)
   // The earlier rule also took unanswered cards for absence.
   const reasons = isEarlier ? resultText.shortfall : texts.shortfall
+  const calculation = shortfall === null ? formatCalculation(moves) : null
   const number = (
     <p class="score-number">
       {texts.label} <b>{percent ?? '–'}</b>
@@ -63,7 +64,7 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
       <p class="score-counts">
         <b>{moves.right + moves.wrong === 0 ? texts.shortfall['no-answers'] : formatScoredMoves(moves)}</b>{' '}
         <span>
-          {shortfall === null ? formatCalculation(moves) : shortfall !== 'no-answers' && reasons[shortfall]} {remark}
+          {shortfall !== null && shortfall !== 'no-answers' && reasons[shortfall]} {remark}
         </span>
       </p>
       {grade === undefined ? <StarList stars={stars} isEarlier={isEarlier} /> : <p class="score-grade">{grade}</p>}
@@ -73,6 +74,7 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
         <details class="score-rule" data-unspoken>
           <summary>{texts.showRule}</summary>
           <p>{texts.rule}</p>
+          {calculation !== null && <p>{texts.calculation({ calculation })}</p>}
         </details>
       )}
     </div>

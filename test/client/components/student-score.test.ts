@@ -23,14 +23,14 @@ const textOf = (props: ComponentProps<typeof ScoreSummary>): string =>
 describe('ScoreSummary', () => {
   test('shows the score, the three counts, what each star needs, and the rule', () => {
     expect(textOf({ score })).toBe(
-      `Score 60 18 right, 2 wrong (1 unsafe) ${'100 × (18 − 2) / 20 × ¾'.replaceAll(' ', '\u00a0')} More right than wrong 75 or more 90 or more ${texts.showRule} ${texts.rule}`,
+      `Score 60 18 right, 2 wrong (1 unsafe) More right than wrong 75 or more 90 or more ${texts.showRule} ${texts.rule} In this round: ${'100 × (18 − 2) / 20 × ¾'.replaceAll(' ', '\u00a0')}`,
     )
     expect(htmlOf({ score }).match(/is-earned/g)).toHaveLength(1)
   })
 
   test.each(['Minimum', null])('shows no stars if the grade is %s', grade => {
     expect(htmlOf({ score, grade })).not.toContain('<svg')
-    expect(textOf({ score, grade })).toContain(`¾ ${grade ?? texts.showRule}`)
+    expect(textOf({ score, grade })).toContain(`(1 unsafe) ${grade ?? texts.showRule}`)
   })
 
   test.each(['too-short', 'away', 'no-answers'] as const)('says why there is no star: %s', shortfall => {

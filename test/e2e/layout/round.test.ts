@@ -122,6 +122,14 @@ describe.skipIf(isMissing('chromium'))('on a phone', () => {
       expect(await findLayoutProblems(debrief)).toContain('board too small: text of 6.5 px')
     })
 
+    test('keeps the buttons of a debrief in view when its text needs scrolling', async () => {
+      const debrief = await openRound(ROUND_MS)
+      await debrief.setViewportSize({ width: 390, height: 640 })
+      await addStyle(debrief, '.debrief-review { min-height: 900px }')
+      const { y, height } = (await debrief.locator('.debrief-buttons').boundingBox())!
+      expect(y + height).toBeLessThanOrEqual(640)
+    })
+
     test('opens a menu to find that it is narrower than its labels', async () => {
       await addStyle(page, '.play-menu > .menu-items { width: auto; white-space: nowrap }')
       const faulty: string[] = []
