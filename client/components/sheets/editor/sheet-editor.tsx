@@ -99,8 +99,8 @@ export interface SheetEditorProps {
 }
 
 /**
- * The worksheet editor. Shows the task, the form, the rubric and which of its criteria are met, the save status, the
- * grade, and buttons to view an example and to submit.
+ * The worksheet editor. Shows the task, the form, which criteria are met, the save status, the grade, and buttons to
+ * view the rubric or an example and to submit.
  */
 export function SheetEditor({ store, initialWork, children }: SheetEditorProps) {
   useSheetSync(store)
@@ -130,9 +130,6 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
           <ConflictNotice work={conflictingWork} onChoose={which => store.resolveConflict(which)} />
         )}
         <SheetForm key={resetCount} work={work} onChange={next => store.change(next)} />
-        <section class="ws-asked" aria-label={texts.rubric}>
-          <Rubric sheet={work.sheet} />
-        </section>
       </div>
       <div class="ws-foot">
         <div>
@@ -144,6 +141,9 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
             {texts.anew.button}
           </LinkButton>
         )}
+        <DialogButton name="rubric" title={texts.rubric}>
+          <Rubric sheet={work.sheet} />
+        </DialogButton>
         <NewTabLink href={pathTo('/cards#terms')}>{texts.glossary}</NewTabLink>
         <ExampleSheetButton sheet={work.sheet} />
         {head !== null && <SubmitButton store={store} head={head} />}
