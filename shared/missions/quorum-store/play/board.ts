@@ -75,7 +75,7 @@ export function missingAnswers(self: Self, active: ActiveRequest): IdleStatus['a
 /** Returns the columns of an outline around these replicas. */
 export function outlineAround(self: Self, members: readonly NodeId[]): Pick<Quorum, 'first' | 'count' | 'gaps'> {
   const isMember = columnIds(self).map(id => members.includes(id))
-  const first = isMember.indexOf(true)
+  const first = Math.max(0, isMember.indexOf(true))
   const gaps = isMember.flatMap((isInside, column) => (isInside || column < first ? [] : column))
   return { first, count: isMember.lastIndexOf(true) - first + 1, gaps }
 }

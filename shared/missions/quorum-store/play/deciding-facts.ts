@@ -10,7 +10,10 @@ export function describeRequest(
   replicas: readonly Replica[],
   { spoken: t }: PlayText,
 ): string {
-  if (coordination.phase === 'store') return t.stored({ nodes: knownHolders(coordination).toSorted(), ...operation })
+  if (coordination.phase === 'store') {
+    const nodes = knownHolders(coordination).toSorted()
+    return t.stored({ nodes, count: nodes.length, ...operation })
+  }
   const replies = replicas.flatMap(({ id, copy }) =>
     copy === null ? [] : { id, value: copy.value, version: versionName(copy, replicas) },
   )

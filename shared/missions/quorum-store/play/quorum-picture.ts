@@ -268,12 +268,10 @@ function summaryOf({ replicas, quorums, title }: QuorumPicture, t: PlayText): st
             version: versionName(copy, replicas),
           }),
     ),
-    ...quorums.map(
-      quorum =>
-        `${quorum.label}: ${columnsOf(quorum)
-          .map(column => ids[column])
-          .join(', ')}.`,
-    ),
+    ...quorums.map(quorum => {
+      const members = columnsOf(quorum).map(column => ids[column])
+      return members.length === 0 ? `${quorum.label}.` : `${quorum.label}: ${members.join(', ')}.`
+    }),
   ].join(' ')
 }
 

@@ -126,7 +126,8 @@ function describeKnowledge(self: Self, incident: StoreIncident, { knowledge: t }
   if (request === undefined) return t.cluster(values)
   const active = findActiveRequest(self, request.local)
   if (active === undefined) return t.pending({ ...values, ...request.operation, client: request.client + 1 })
-  return t[active.coordination.phase](progressOf(self, active))
+  const { phase, acks } = active.coordination
+  return t[phase === 'store' && !acks.includes(self.id) ? 'storeWithoutOwn' : phase](progressOf(self, active))
 }
 
 /** Names the write whose value a read returned too early. */

@@ -144,6 +144,18 @@ describe('a coordinator', () => {
     expect(textsOf(board)).toContain('earlier')
   })
 
+  test('no longer shows or counts its own write, once its student has replaced it by an older version', () => {
+    const steps = [...storing, store('D', [2, 'D1']), press('overwrite', 3)]
+    const { self } = run(...steps)
+    for (const size of [WIDE_BOARD, COMPACT_BOARD]) {
+      const board = play.board(self, { size, situation: null, explored: {}, names: {} })
+      expect(board.summary).toContain('Node A holds 200, version 2.')
+      expect(board.summary).toContain('x: 0 stored, W = 3.')
+      expect(findBoardErrors(board, size)).toEqual([])
+    }
+    expect(play.idleStatus(run(...steps, ack('D'), ack('E')).self).awaits).toEqual({ nodes: ['B', 'C'], count: 1 })
+  })
+
   test('draws only its own replica, and no quorum, once its request has ended', () => {
     const { self } = run(...storing, ack('D'), ack('E'), { act: { kind: 'reply-ok', request: 1 } })
     const board = play.board(self, { size: WIDE_BOARD, situation: null, isUnguided: true, explored: {}, names: {} })
