@@ -117,19 +117,24 @@ interface LobbyProps {
   lobby: LobbyView
   coach: CoachControl
   work: SeatWork | null
+  /** Whether this page has shown a briefing, a round or a debrief. Between lessons, it then says goodbye and not welcome. */
+  hasSeenLesson: boolean
 }
 
 /**
  * The waiting screen: an introduction to the student's node, and three key ideas or the rounds played so far. Its next
  * step is the table number, and then the coach.
  */
-export function Lobby({ game, lobby, coach, work }: LobbyProps) {
+export function Lobby({ game, lobby, coach, work, hasSeenLesson }: LobbyProps) {
   usePreloadStage()
   const place = game.seating.value
   const mission = getMissionIfLoaded(lobby.missionId)
   // Between lessons, a student who is here alone has come for homework, and a table number would expire.
-  const isTableDue =
-    !isTrialPage() && place !== null && place.own.table === undefined && (!lobby.isBetweenLessons || lobby.here > 1)
+  const isLessonNear = !lobby.isBetweenLessons || (lobby.here > 1 && !hasSeenLesson)
+  const isTableDue = !isTrialPage() && place !== null && place.own.table === undefined && isLessonNear
+  const greeting = !lobby.isBetweenLessons ? 'meet' : hasSeenLesson ? 'thanks' : 'betweenLessons'
+  const seatText = place === null ? texts.noSeat : texts.youAre({ node: place.node })
+  const nextStep = lobby.isBetweenLessons ? texts.instructorStartsLesson : texts.instructorStarts
   return (
     <div class="play">
       <PlayTopBar game={game}>
@@ -144,20 +149,14 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
           <FogPanel clearings={ownNodeClearings}>
             <div class="meet-head" role="group" aria-label={lobby.title}>
               <h1>
-                <span>{texts[lobby.isBetweenLessons ? 'betweenLessons' : 'meet']({ name: game.name.value })} </span>
-                {place === null ? texts.noSeat : texts.youAre({ node: place.node })}
+                <span>{texts[greeting]({ name: game.name.value })} </span>
+                {greeting === 'thanks' ? texts.lessonOver : seatText}
               </h1>
               {!isTrialPage() && <TableForm game={game} isDue={isTableDue} />}
               <StepReader />
             </div>
             <div class="meet-node">
-              <NodeGlyph
-                glyph={place?.node ?? '?'}
-                isOwn
-                ring={{ fraction: 0.75 }}
-                sizePx={300}
-                label={place === null ? texts.noSeat : texts.youAre({ node: place.node })}
-              />
+              <NodeGlyph glyph={place?.node ?? '?'} isOwn ring={{ fraction: 0.75 }} sizePx={300} label={seatText} />
             </div>
             <NodeCallout name="memory" icon="memory" corner="nw" />
             <NodeCallout name="clock" icon="clock" corner="ne" />
@@ -185,7 +184,7 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
           )}
         </section>
       </main>
-      <WaitingFooter game={game} note={place === null ? texts.formsClusters : texts.instructorStarts}>
+      <WaitingFooter game={game} note={place === null ? texts.formsClusters : nextStep}>
         {place !== null && (
           <>
             <b class="mates-cluster">{place.cluster}</b>

@@ -160,6 +160,8 @@ function PhaseScreen({ game, work }: ScreenProps) {
   const sawBriefing = useRef(false)
   const isPlaying = lobby?.phase === 'round' && seat?.round === lobby.round
   if (lobby?.phase === 'briefing') sawBriefing.current = true
+  const sawLesson = useRef(false)
+  if (lobby !== null && lobby.phase !== 'lobby') sawLesson.current = true
   useEffect(() => {
     if (!isPlaying || sawBriefing.current || isTrialPage()) return
     if (!loadProgress().coached.includes(lobby.missionId)) game.student.notify(texts.joinedLate, 'info')
@@ -190,7 +192,16 @@ function PhaseScreen({ game, work }: ScreenProps) {
     // The fog is painted once in the theme's colours, so remount when the theme changes.
     case 'lobby':
       if (lobby.shortLessonTopic) return <Waiting game={game} text={texts.shortLesson} />
-      return <Lobby key={game.theme.value} game={game} lobby={lobby} coach={coach} work={work} />
+      return (
+        <Lobby
+          key={game.theme.value}
+          game={game}
+          lobby={lobby}
+          coach={coach}
+          work={work}
+          hasSeenLesson={sawLesson.current}
+        />
+      )
     case 'briefing':
       return <Briefing game={game} lobby={lobby} coach={coach} />
     case 'round':

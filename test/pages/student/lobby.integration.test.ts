@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { missions } from '#shared/missions/index.ts'
 import { texts as coachText } from '#text/coach'
 import { texts as commonText } from '#text/common'
@@ -17,6 +18,18 @@ import { chooseOption, skipCoach, waitForBoard } from './steps.ts'
 import { setUpStories } from './story.ts'
 
 const { site, briefStory } = setUpStories()
+
+test('the end of a lesson thanks a student who played, and welcomes one who arrives later', async () => {
+  const { instructor, command, join, endRound } = await openClass(site)
+  const ana = await join('Ana')
+  await command({ kind: 'session', plan: firstLesson })
+  await startRound(instructor, 3)
+  await ana.find('.decision-card')
+  await endRound()
+  await command({ kind: 'session', plan: null })
+  await ana.waitForText(playText.lessonOver)
+  await (await join('Ben')).waitForText(playText.betweenLessons({ name: 'Ben' }))
+})
 
 describe('a student who joins', () => {
   test('sees the open homework although the first request for it fails', async () => {
@@ -138,7 +151,7 @@ describe('the coach', () => {
     expect(a.texts('.decision-rule')).toEqual([''])
     await chooseOption(a, 'reply-value')
     await a.waitForText('Two replies are not enough.')
-    await a.find('.decision-rule', 'Get 3 replies')
+    await a.find('.decision-rule', 'Wait for 3 replies')
     await waitForBoard(a, 'E holds 205')
     await a.find('[data-ready] .is-crossed[data-option="reply-value"]')
     await a.press('0')
