@@ -120,7 +120,7 @@ describe('a cooperative round', tierOf(mission), () => {
     const strategy: Strategy = turn =>
       turn.situation.options.flatMap(option => judgeOption(turn, option)).find(({ mistake }) => mistake?.code === code)
         ?.answer ?? answerCorrectly(turn)
-    const { watcher, recording } = playCardClass(mission, { ...ROUND, strategy })
+    const { watcher, recording } = playCardClass(mission, { ...ROUND, seed: 2, strategy })
     const blamed = watcher.occurrences().map(occurrence => occurrence.blamed?.mistake?.code)
     expect(new Set(blamed)).toEqual(new Set([code]))
     const [checked] = storiesToCheck(mission, { cluster: 0, recording, results: watcher }, [watcher.incidents.best()])
