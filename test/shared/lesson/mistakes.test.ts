@@ -83,7 +83,7 @@ describe('the slide', () => {
     ['unguided', false],
   ] as const)('warns against comparing an unguided round with a %s one: %s', (stage, warns) => {
     const rounds = [summary(1, { delay: [9, 9] }, { stage }), summary(2, { delay: [1, 9] }, { stage: 'unguided' })]
-    expect(describeTrends(lessonTrends(rounds)).includes('round types differ')).toBe(warns)
+    expect(describeTrends(lessonTrends(rounds)).includes('different types')).toBe(warns)
   })
 
   test('says that a situation did not come up again, unless the next round could not have had it', () => {
