@@ -117,7 +117,7 @@ interface LobbyProps {
   lobby: LobbyView
   coach: CoachControl
   work: SeatWork | null
-  /** Whether this page has shown a briefing, a round or a debrief. Between lessons, it then says goodbye and not welcome. */
+  /** Whether this page has shown a briefing, a round or a debrief. It then says when the lesson is over. */
   hasSeenLesson: boolean
 }
 

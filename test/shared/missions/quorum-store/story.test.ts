@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/quorum-store/index.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { cloneJson } from '#shared/util/json.ts'
 import { memoize } from '../../../helpers/memoize.ts'
 import { tierOf } from '../../../helpers/missions.ts'
 import { findStoryErrors, storiesToCheck } from '../../review/story/checks.ts'
@@ -12,6 +14,18 @@ const EARLY_ACK: Case = { seed: 8, id: '2461' }
 const READ_IN_MINORITY: Case = { seed: 9, id: '3010' }
 const STORE_OF_TWO_OPERATIONS: Case = { seed: 9_006, id: '629' }
 const WHAT_IF_WITH_TWO_OPERATIONS: Case = { seed: 9_003, id: '2696' }
+
+/** A mission whose requests keep their counts when a node overwrites its value. The rare what-if above arose in it. */
+function withFixedCounts(base: Mission): Mission {
+  const overwrite = base.protocol.actions['overwrite']!
+  const perform: typeof overwrite.perform = (self, ...rest) => {
+    const memory = cloneJson(self.memory)
+    overwrite.perform(self, ...rest)
+    Object.assign(self.memory as object, memory)
+  }
+  const actions = { ...base.protocol.actions, overwrite: { ...overwrite, perform } }
+  return { ...base, protocol: { ...base.protocol, actions } }
+}
 
 describe('the story of a messy round', tierOf(mission), () => {
   const round = memoize((seed: number) => playMessyRound(mission, seed))
@@ -45,10 +59,11 @@ describe('the story of a messy round', tierOf(mission), () => {
   })
 
   test.each([
-    ['keptOlder', STORE_OF_TWO_OPERATIONS],
-    ['earlyAck', WHAT_IF_WITH_TWO_OPERATIONS],
-  ])('of %s leaves out the acknowledgements of other operations', (code, { seed, id }) => {
-    const [checked] = storiesToCheck(mission, round(seed), [round(seed).results.incidents.find(id)])
+    ['keptOlder', STORE_OF_TWO_OPERATIONS, mission],
+    ['earlyAck', WHAT_IF_WITH_TWO_OPERATIONS, withFixedCounts(mission)],
+  ])('of %s leaves out the acknowledgements of other operations', (code, { seed, id }, variant) => {
+    const played = playMessyRound(variant, seed)
+    const [checked] = storiesToCheck(variant, played, [played.results.incidents.find(id)])
     expect(checked?.incident.mistake?.code).toBe(code)
     expect(findStoryErrors(checked!)).toEqual([])
   })
