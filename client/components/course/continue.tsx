@@ -1,7 +1,7 @@
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { texts } from '#text/course'
 import { pathTo } from '../../navigation/paths.ts'
-import { pathOf } from '../../model/course/items.ts'
+import { isPostponed, pathOf } from '../../model/course/items.ts'
 import type { CourseItem } from '../../model/course/items.ts'
 import { Icon } from '../icon.tsx'
 import './continue.css'
@@ -57,6 +57,7 @@ interface ContinueToProps {
 export function ContinueTo({ item, topicId, autofocus = false }: ContinueToProps) {
   if (item === null) return <Continue autofocus={autofocus} href={pathTo('/course')} note={texts.toProgress} />
   const name = nameOfItem(item)
-  const note = item.topicId === topicId ? name : texts.inTopic({ topic: topicHeading(item.topicId).name, name })
+  const inTopic = isPostponed(item) ? texts.harderInTopic : texts.inTopic
+  const note = item.topicId === topicId ? name : inTopic({ topic: topicHeading(item.topicId).name, name })
   return <Continue autofocus={autofocus} href={pathTo(pathOf(item))} note={note} />
 }

@@ -1,10 +1,11 @@
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 
 /** Tracks whether a media query matches, for example while a phone is rotated. */
 export function useMediaQuery(query: string): boolean {
   const list = useMemo(() => matchMedia(query), [query])
   const [, setLastChange] = useState<Event | null>(null)
-  useEffect(() => {
+  // An ordinary effect runs a frame later, and would miss a change in between.
+  useLayoutEffect(() => {
     list.addEventListener('change', setLastChange)
     return () => list.removeEventListener('change', setLastChange)
   }, [list])

@@ -1,10 +1,11 @@
 import './sheet-links.css'
-import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { findTopic } from '#shared/lesson/topics.ts'
 import { texts } from '#text/sheet'
 
 export interface SheetLinksProps {
-  /** The mission just played, whose best-matching worksheet gets its own link. Null links only to the list. */
+  /** The mission just played, whose topic's worksheet gets its own link. Null links only to the list. */
   mission: string | null
   /** Returns the URL of a worksheet, or of the list. */
   pathOf: (sheet?: SheetId) => string
@@ -14,7 +15,7 @@ export interface SheetLinksProps {
 
 /** Links to the worksheets, each in a new tab. Does not load them. */
 export function SheetLinks({ mission, pathOf, onFollow }: SheetLinksProps) {
-  const suggested = mission === null ? [] : sheetsForMission(mission).slice(0, 1)
+  const suggested = [findTopic(mission ?? '')?.sheet ?? []].flat()
   return (
     <p class="ws-links">
       {suggested.length > 0 && <span class="quiet">{texts.ofRound}:</span>}

@@ -14,6 +14,8 @@ interface PuzzleItem {
   id: string
   topicId: string
   puzzle: Puzzle
+  /** Set if Continue offers the puzzle later than the rest of its topic. */
+  isPostponed?: true
 }
 
 export interface RoundItem {
@@ -78,9 +80,18 @@ export const starsOf = (item: CourseItem, { puzzles, rounds }: Progress): number
 
 const STARS_TO_FINISH = { puzzle: 1, ending: 1, round: 2, challenge: 3 }
 
-/** Tests for a broken puzzle, two stars in a round, or the three stars with which a challenge is won. */
-export const isFinished = (item: CourseItem, progress: Progress): boolean =>
-  starsOf(item, progress) >= STARS_TO_FINISH[item.kind]
+/** Returns how many more stars finish an item: a puzzle needs one, a round two, and a challenge three. */
+export const countMissingStars = (item: CourseItem, progress: Progress): number =>
+  Math.max(0, STARS_TO_FINISH[item.kind] - starsOf(item, progress))
+
+export const isFinished = (item: CourseItem, progress: Progress): boolean => countMissingStars(item, progress) === 0
+
+/** Returns how far an item is finished, from 0 to 1. */
+export const finishedShareOf = (item: CourseItem, progress: Progress): number =>
+  1 - countMissingStars(item, progress) / STARS_TO_FINISH[item.kind]
+
+/** Tests whether Continue offers an item later than the rest of its topic. */
+export const isPostponed = (item: CourseItem): boolean => item.kind === 'puzzle' && item.isPostponed === true
 
 /** Returns the index of an item, or -1. A challenge that no longer exists has the place of its topic's last round. */
 function placeOf(items: readonly CourseItem[], id: string): number {

@@ -7,14 +7,16 @@ import { findSeries, harder, seriesByTopic, topicIdOfPuzzle } from '#shared/puzz
 import { fail } from '#shared/sim/model/assert.ts'
 import { texts } from '#text/course'
 import type { Progress } from '../../storage/progress.ts'
-import { challengeOf, isFinished, listRounds } from './items.ts'
+import { challengeOf, isFinished, isPostponed, listRounds } from './items.ts'
 import type { CourseItem } from './items.ts'
 
-function itemsOfSeries({ puzzles, fixed }: Series): CourseItem[] {
+function itemsOfSeries(series: Series): CourseItem[] {
+  const { puzzles, fixed } = series
+  const flags = harder.series.includes(series) && ({ isPostponed: true } as const)
   const last = puzzles.at(-1) ?? fail('a series has no puzzle')
   const topicId = topicIdOfPuzzle(last.id) ?? fail(`${last.id} has no topic`)
   return [
-    ...puzzles.map((puzzle): CourseItem => ({ kind: 'puzzle', id: puzzle.id, topicId, puzzle })),
+    ...puzzles.map((puzzle): CourseItem => ({ kind: 'puzzle', id: puzzle.id, topicId, puzzle, ...flags })),
     { kind: 'ending', id: `${last.id}:ending`, topicId, puzzle: fixed.find(({ id }) => id === last.id) ?? last },
   ]
 }
@@ -33,9 +35,6 @@ export const courseItems: readonly CourseItem[] = topics.flatMap(itemsAt)
 export const endingOf = ({ id }: Puzzle): CourseItem =>
   courseItems.find(item => item.kind === 'ending' && findSeries(item.puzzle.id) === findSeries(id)) ??
   fail(`the course has no puzzle ${id}`)
-
-/** Tests whether Continue offers an item later than the rest of its topic. */
-export const isPostponed = ({ id }: CourseItem): boolean => harder.series.some(series => series === findSeries(id))
 
 export interface Step {
   kind: 'break' | 'play' | 'challenge'

@@ -7,7 +7,7 @@ import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { findTopic, topics } from '#shared/lesson/topics.ts'
 import type { Topic } from '#shared/lesson/topics.ts'
 import { fail } from '#shared/sim/model/assert.ts'
-import { sumBy } from '#shared/util/arithmetic.ts'
+import { sum, sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/course'
 import { texts as cardIndex } from '#text/lesson/card-index'
 import { currentFragment } from '../../boot/query-copy.ts'
@@ -18,8 +18,8 @@ import { isStaticSite, pathTo } from '../../navigation/paths.ts'
 import { sheetPath } from '../../navigation/sheet-address.ts'
 import { loadProgress } from '../../storage/progress.ts'
 import type { Progress } from '../../storage/progress.ts'
-import { findNext, findNextInTopic, isFinished, starsOf } from '../../model/course/items.ts'
-import { courseItems, describeTopicEnd, isPostponed, stepsOf } from '../../model/course/outline.ts'
+import { findNext, findNextInTopic, finishedShareOf, isPostponed, starsOf } from '../../model/course/items.ts'
+import { courseItems, describeTopicEnd, stepsOf } from '../../model/course/outline.ts'
 import { BuildIt } from './build-it.tsx'
 import { StepSection } from './step.tsx'
 
@@ -28,18 +28,18 @@ const scoredItems = courseItems.filter(({ kind }) => kind !== 'ending')
 /** One bar for each step of a topic, filled as far as the step is finished. Postponed puzzles do not count. */
 function ProgressBars({ topic, progress }: { topic: Topic; progress: Progress }) {
   const steps = stepsOf(topic.id).map(({ items }) =>
-    items.filter(item => !isPostponed(item)).map(item => isFinished(item, progress)),
+    items.filter(item => !isPostponed(item)).map(item => finishedShareOf(item, progress)),
   )
   const all = steps.flat()
   return (
     <span
       class="course-bars"
       role="img"
-      aria-label={texts.finished({ count: all.filter(Boolean).length, total: all.length })}
+      aria-label={texts.finished({ count: all.filter(share => share === 1).length, total: all.length })}
     >
       {steps.map(step => (
         <span>
-          <i style={{ width: `${(100 * step.filter(Boolean).length) / step.length}%` }} />
+          <i style={{ width: `${(100 * sum(step)) / step.length}%` }} />
         </span>
       ))}
     </span>

@@ -10,9 +10,8 @@ import { pathTo } from '../../navigation/paths.ts'
 import { roundId } from '../../storage/progress.ts'
 import type { Progress } from '../../storage/progress.ts'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
-import { listOptionalRounds, pathOf, starsOf } from '../../model/course/items.ts'
+import { countMissingStars, isPostponed, listOptionalRounds, pathOf, starsOf } from '../../model/course/items.ts'
 import type { CourseItem } from '../../model/course/items.ts'
-import { isPostponed } from '../../model/course/outline.ts'
 import type { Step } from '../../model/course/outline.ts'
 
 const STEP_ICONS = { break: 'power', play: 'eye', challenge: 'flag' } as const
@@ -22,7 +21,7 @@ interface RowProps {
   title: string
   stars: number
   isNext?: boolean
-  /** Why Continue passes over it. */
+  /** Why Continue passes over it, or what is left to finish it. */
   note: string | null
 }
 
@@ -44,6 +43,13 @@ function titleOf(item: CourseItem, mission: Mission | null): string {
   if (item.kind !== 'round' || mission === null) return nameOfItem(item)
   const roleName = mission.lesson.soloRounds?.[item.stage]
   return findStartPosition(mission, item.position)?.title ?? roleName ?? mission.play.goal.replace(/\.$/, '')
+}
+
+function noteOf(item: CourseItem, progress: Progress): string | null {
+  if (isPostponed(item)) return texts.harder
+  const count = countMissingStars(item, progress)
+  const wasPlayed = starsOf(item, progress) > 0 || item.id in progress.rounds
+  return wasPlayed && count > 0 ? texts.missingStars({ count }) : null
 }
 
 interface StepSectionProps {
@@ -71,7 +77,7 @@ export function StepSection({ topicId, step: { kind, items }, next, progress }: 
             title={challenge?.text.title ?? titleOf(item, mission)}
             stars={starsOf(item, progress)}
             isNext={item === next}
-            note={isPostponed(item) ? texts.harder : null}
+            note={noteOf(item, progress)}
           />
         ))}
         {kind === 'play' &&

@@ -39,7 +39,14 @@ export function AnswerStrip({ reviews, selected, onSelect }: AnswerStripProps) {
   }, [selected])
   return (
     <div class="answer-strip" role="radiogroup" aria-labelledby={name} data-unspoken>
-      <p id={name}>{texts.strip.title}</p>
+      <p>
+        <span id={name}>{texts.strip.title}</span>{' '}
+        {reviews.some(review => markOf(review) === 'harmful') && (
+          <span class="answer-legend">
+            <ViolationGlyph /> {texts.strip.harmful}
+          </span>
+        )}
+      </p>
       <div class="answer-tiles" ref={list} data-dense={reviews.length > LARGE_TILES_MAX || undefined}>
         {reviews.map(review => {
           const { id, atMs, source } = review

@@ -55,12 +55,25 @@ describe('the course page', () => {
     expect((await tab.findControl('link', common.course)).getAttribute('href')).toBe('/course#heartbeat')
   })
 
-  test('offers what is unfinished once another tab has reached the end', async () => {
-    const tab = await site.visit('/course')
+  /** Opens the course with some progress, as if another tab had made it. */
+  async function visitWith(path: string, progress: object) {
+    const tab = await site.visit(path)
     await tab.find('.continue[href$="stale-read"]')
-    const lastPlayed = 'byzantine:challenge'
-    tab.window.localStorage.setItem(PROGRESS_KEY, JSON.stringify({ lastPlayed, rounds: { [lastPlayed]: 1 } }))
+    tab.window.localStorage.setItem(PROGRESS_KEY, JSON.stringify(progress))
     tab.window.dispatchEvent(new tab.window.Event('storage'))
+    return tab
+  }
+
+  test('shows a round with one star as half finished, and says what it needs', async () => {
+    const tab = await visitWith('/course#quorum-store', { rounds: { 'quorum-store:unguided': 1 } })
+    await tab.waitForText(texts.missingStars({ count: 1 }))
+    const bar = await tab.find('[href="#quorum-store"] .course-bars > :nth-child(2) > i')
+    expect(bar.getAttribute('style')).toContain('50%')
+  })
+
+  test('offers what is unfinished once another tab has reached the end', async () => {
+    const lastPlayed = 'byzantine:challenge'
+    const tab = await visitWith('/course', { lastPlayed, rounds: { [lastPlayed]: 1 } })
     await tab.waitForText(texts.end.reached)
     await tab.find('.continue[href$="stale-read"]')
   })
