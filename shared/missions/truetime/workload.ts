@@ -3,7 +3,7 @@
 //   node's last used timestamp. Afterwards it may read the key at about the write's timestamp.
 // - A racer reads a key during a commit wait.
 // Whoever has seen a version goes straight to any node that would still give out a lower timestamp, and whoever got a
-// wrong snapshot reads it again.
+// wrong snapshot reads it once more.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
@@ -75,8 +75,11 @@ function chooseProbe(client: Client): Choice {
   const owner = owners.find(({ id }) => id === ownerOf(key))
   if (reply.kind !== 'value' || owner === undefined) return undefined
   const isRight = versionAt(versionsOf(owner), reply.timestamp)?.value === version.value
-  // A bot answers at once, and would only repeat its mistake.
-  return isRight || nowMs - previous.startedMs < LOOK_INTERVAL_MS ? undefined : readAt(key, reply.timestamp)
+  const earlier = history.at(-2)?.reply
+  const wasReadAgain = earlier?.kind === 'value' && earlier.key === key && earlier.timestamp === reply.timestamp
+  // A bot answers at once, and would only repeat its mistake. So would a student who has made it twice.
+  const wouldRepeat = wasReadAgain || nowMs - previous.startedMs < LOOK_INTERVAL_MS
+  return isRight || wouldRepeat ? undefined : readAt(key, reply.timestamp)
 }
 
 const READ_BACK_PERCENT = 45
