@@ -99,16 +99,18 @@ export function flightTable(self: Self, flight: number, t: PlayText, isUnguided 
 }
 
 /**
- * Returns the majority that could have chosen a value with the fewest of the acceptors that have promised. Of those, it
- * takes the ones with the highest reports. Exactly half of the nodes cannot be avoided, and yet are no majority, so
- * there is then nothing to draw.
+ * Returns the majority with the fewest of the acceptors that have promised. Of those, it takes the ones with the
+ * highest reports. Exactly half of the nodes cannot be avoided, and yet are no majority, so there is then nothing to
+ * draw.
  */
 function worstMajority(self: Self, { ballot, promises }: BallotAttempt, t: PlayText): BallotTable['otherSet'] {
   const ids = [self.id, ...self.peers]
   if (2 * Object.keys(promises).length === ids.length) return undefined
   const rankOf = (id: string): number => (promises[id] === undefined ? Number.MAX_VALUE : ballotOf(promises[id]))
   const members = ids.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(-majority(self))
-  return { members: members.toSorted(), label: t.board.worstMajority, color: 'ink', belowBallot: ballot }
+  // A member's promise may show that this majority chose nothing.
+  const label = members.some(id => id in promises) ? t.board.overlappingMajority : t.board.worstMajority
+  return { members: members.toSorted(), label, color: 'ink', belowBallot: ballot }
 }
 
 const proposeHandle = (request: number, value: Gate, t: PlayText): Handle => ({

@@ -111,6 +111,13 @@ describe('the board', () => {
     expect(boardOf(self).summary).toContain(`${texts.play.board.worstMajority} (A, D, E)`)
   })
 
+  test('calls no majority possible once the promises could rule it out', () => {
+    const { self, deliver } = proposer()
+    for (const from of 'ABDE') deliver(from, { kind: 'promise', flight, ballot: 13, accepted: null })
+    expect(boardOf(self).summary).toContain(texts.play.board.overlappingMajority)
+    expect(boardOf(self).summary).not.toContain(texts.play.board.worstMajority)
+  })
+
   test('draws no overlap with exactly half of the nodes', () => {
     const { self } = withMajority()
     expect(markOf({ ...self, peers: [...self.peers, 'F'] }, 'overlap')).toBeUndefined()
