@@ -87,7 +87,7 @@ describe('the end of the diagram', () => {
 
   test('stays if the attack fails anyway, and the later reply is named', () => {
     const { diagram, ticks } = drawAttack(short, [])
-    expect([diagram.toMs, ticks[1]?.miss]).toEqual([12_000, 'The client has to wait, and then gets “200”.'])
+    expect([diagram.toMs, ticks[1]?.miss]).toEqual([12_000, 'The reply comes after the diagram ends. It is “200”.'])
   })
 
   test('gives no win for a state that must last and does not', () => {
