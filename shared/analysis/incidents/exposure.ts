@@ -30,11 +30,26 @@ export function exposureAtNode(trace: RoundTrace, fault: TracedFault, node: Node
   return { effect, start, node, atMs: start.atMs, endMs: endMs <= end.atMs ? endMs : null }
 }
 
+const isCrash = ({ effect }: Exposure): boolean => effect === 'crash' || effect === 'power-cut'
+
+/** Returns the crash because of which a lost message could not have been received anyway. */
+function findCrashOfReceiver(trace: RoundTrace, { message, fact }: Disturbance, end: Fact): Exposure | undefined {
+  const { to } = message.sent
+  return trace.faults
+    .filter(fault => actsOnNodes(fault) && fault.start.nodes.includes(to))
+    .filter(({ start, endMs }) => start.n < fact.n && endMs > Math.max(fact.atMs, message.dueMs))
+    .map(fault => exposureAtNode(trace, fault, to, end))
+    .findLast(isCrash)
+}
+
 /** Returns what a fault did to a message, or to the receiver at which the message got stuck. */
 function exposureOfMessage(trace: RoundTrace, disturbance: Disturbance, end: Fact): Exposure {
   const { kind, fault, message, fact } = disturbance
   const { sent } = message
   if (fault !== null && actsOnNodes(fault)) return exposureAtNode(trace, fault, sent.to, end)
+  // The pictures show a crash, but not the adversary.
+  const crash = kind === 'lost' && fault?.start.type === 'adversary' && findCrashOfReceiver(trace, disturbance, end)
+  if (crash) return crash
   const link = fault && linkEffectOf(fault.start, sent.node, sent.to, { ids: trace.nodes, phase: 0 })
   const start = fault?.start ?? null
   return { effect: kind, start, isPartition: link?.partitioned === true, message: sent, atMs: fact.atMs }
@@ -106,8 +121,6 @@ const faultsAt = ({ trace, harm }: Search, node: NodeId | null, end: Fact): Expo
       ? exposureAtNode(trace, fault, node, harm)
       : [],
   )
-
-const isCrash = ({ effect }: Exposure): boolean => effect === 'crash' || effect === 'power-cut'
 
 const isWithinStory = ({ evidence }: Search, fault: Exposure): boolean =>
   'endMs' in fault && (fault.endMs ?? Infinity) >= evidence.fromMs

@@ -35,7 +35,7 @@ export interface Debrief extends Reviews {
   result: RoundResult
   /** The student's own result. Null if only a bot played the seat. */
   score: StudentScore | null
-  /** Null in a mission whose goal is not a number. */
+  /** Null in a mission whose goal is not a number, and if the student violated safety, which no count makes up for. */
   goalResult: GoalResult | null
   /** The best incident that violated safety, if none of the student's own did. */
   incidentOfOthers: Incident | null
@@ -126,7 +126,7 @@ export function* buildDebriefInSteps(
     node,
     result: results.result(),
     score: results.studentScore(seat),
-    goalResult: mission.play.goalResult?.(results.trace.facts, node) ?? null,
+    goalResult: isBlamed ? null : (mission.play.goalResult?.(results.trace.facts, node) ?? null),
     incidentOfOthers: isBlamed ? null : incidents.best(violatesSafety),
     brokenAssumption,
     isolations,
