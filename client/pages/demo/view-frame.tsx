@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { DEMO_CODE, DEMO_MISSION_ID } from '#shared/wire/demo.ts'
 import type { DemoKeys, TourIncident } from '#shared/wire/demo.ts'
 import { withoutQueryCopy } from '../../boot/query-copy.ts'
+import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
 import { fragmentLeadingTo } from '../../model/replay/address.ts'
 import { pathTo } from '../../navigation/paths.ts'
@@ -78,6 +79,11 @@ export function ViewFrame({ view, url, keys, isActive, takesFocus, isLocked, fra
   useEffect(() => {
     if (takesFocus && isActive) box.current?.querySelector('iframe')?.focus({ preventScroll: true })
   }, [takesFocus, isActive])
+  // The focus can still be on this page: after a click beside the frame, or if the frame loaded late.
+  useShortcutKeys(({ key, code }) => {
+    if (takesFocus && isActive && !isLocked && /^(Digit|Numpad)\d$/.test(code))
+      box.current?.querySelector('iframe')?.contentWindow?.dispatchEvent(new KeyboardEvent('keydown', { key, code }))
+  })
   const fit = Math.min(1, height / HEIGHT_MIN[view])
   const scale = fit < SCALE_MIN ? 1 : fit
   return (

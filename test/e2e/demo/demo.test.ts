@@ -87,8 +87,11 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
     for (const name of ['Partition', 'Play node', 'Skip']) await followTour(page, name)
     await page.getByRole('heading', { name: 'your node stayed safe' }).waitFor()
     await followTour(page, 'Back')
-    await press(cardOption(page, /Wait/))
-    await page.getByRole('heading', { name: 'You chose to wait' }).waitFor()
+    await cardOption(page, /Wait/).waitFor()
+    await page.getByRole('heading', { name: 'You are node' }).click()
+    // A new card ignores keys for a moment.
+    const hasWaited = () => page.getByRole('heading', { name: 'You chose to wait' }).isVisible()
+    await expect.poll(() => page.keyboard.press('0').then(hasWaited)).toBe(true)
     // The key of Report failure, once the card would accept it.
     await page.waitForTimeout(2 * LINGER_MS)
     await page.keyboard.press('3')

@@ -62,7 +62,7 @@ describe('netsplit sim', () => {
     const round = ['sim', '--seed', '4', '--chaos', 'random', '--no-out', '--rules']
     const { status, out } = await netsplit([...round, 'in-step'])
     expect(out).toContain(
-      'No invariant was violated.\nWithout a leader: the correct rules keep it at most 80% at this seed; these rules do not.',
+      'No invariant was violated.\nNo leader with a lease: the correct rules keep it at most 80% at this seed; these rules do not.',
     )
     expect([status, (await netsplit([...round, 'good'])).status]).toEqual([1, 0])
   })

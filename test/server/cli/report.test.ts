@@ -36,8 +36,8 @@ describe('netsplit report', () => {
       /^Leader election \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/,
     )
     expect(out).toMatch(new RegExp(`Requests made +${metrics.clients?.asked}\n`))
-    expect(out).toMatch(/Time without a leader +103\.9 s\n/)
-    expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
+    expect(out).toMatch(/Time without a working leader +103\.9 s\n/)
+    expect(out).toMatch(/No leader with a lease +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')
     expect(out).toMatch(new RegExp(`Messages received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
     expect(out).toMatch(/\nNot safe, \d+% served\n/)

@@ -171,7 +171,7 @@ describe('the first failure', () => {
     const { status, out } = await runSwarm('--seeds', '1..20', '--rules', 'in-step', '--out', 'in-step.jsonl')
     expect(status).toBe(1)
     expect((await netsplit(['replay', 'in-step.jsonl'], folder)).out).toMatch(
-      /^No invariant was violated\.\nMissed: Without a leader \d+%, at most 80%\.$/m,
+      /^No invariant was violated\.\nMissed: No leader with a lease \d+%, at most 80%\.$/m,
     )
     expect(parsed(out).first).toMatchObject({ kind: 'metric', invariant: 'leaderless' })
     expect(parsed(out).exposedSeeds).toBeGreaterThan(0)

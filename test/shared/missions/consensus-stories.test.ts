@@ -99,7 +99,7 @@ describe('election', () => {
         "Node E still led term 1, but its lease had expired 49 s earlier: no majority had answered a recent heartbeat.",
         "Node E served a client although no majority had answered its recent heartbeats.",
         "Node E served a client in term 1, after node A had served one in term 2.",
-        "**Wait** until a majority renews your lease, or you hear a new leader.",
+        "**Wait** until a majority gives you a lease, or you hear a new leader.",
       ]
     `)
   })
@@ -121,7 +121,7 @@ describe('election', () => {
       [
         "Node F was a candidate in term 1, with 2 of 7 votes: those of B and F.",
         "Node F became the leader with 2 of the 4 votes that it needed.",
-        "Unelected leader: node F led term 1 with 2 of 7 votes (F and B), but a majority is 4.",
+        "Unelected leader: node F led term 1 with 2 of 7 votes, from F and B, but a majority is 4.",
         "Had node F waited for a majority, term 1 would have had no leader for now: unavailable, but safe.",
       ]
     `)

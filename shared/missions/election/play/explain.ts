@@ -216,6 +216,7 @@ function describeTruth(decision: Decision, t: DebriefText): string {
   if (voters.length > 0) return t.truth.missingVotes({ voters, count: voters.length })
   const nameOf = ({ id }: Self): NodeId | null => (id === decision.self.id ? null : id)
   const [newest, older] = leadersIn(decision)
+  if (newest === undefined && decision.mistake?.code === 'noMajority') return t.truth.noOtherLeader
   return [
     newest === undefined ? t.truth.noLeader : t.truth.leader({ node: nameOf(newest), term: newest.disk.term }),
     ...(older === undefined ? [] : [t.truth.alsoLeader({ node: nameOf(older), term: older.disk.term })]),

@@ -80,7 +80,9 @@ test('counts an invariant as held only where it was exercised', () => {
 test("lists a metric's values, highest first, for a limited number of clusters", () => {
   const clusters = clustersOf(['good', 'in-step', 'good', 'good', 'good'])
   expect(evidenceFor('leaderless', clusters)).toMatch(
-    new RegExp(`^Without a leader: 100 in Cluster 1(, \\d+ in Cluster \\d){${LISTED_CLUSTERS_MAX - 1}}, 2 more\\.$`),
+    new RegExp(
+      `^No leader with a lease: 100 in Cluster 1(, \\d+ in Cluster \\d){${LISTED_CLUSTERS_MAX - 1}}, 2 more\\.$`,
+    ),
   )
 })
 

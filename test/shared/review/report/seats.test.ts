@@ -98,7 +98,7 @@ describe('seat reports', () => {
       mission,
     )
     expect(wrong.violations.map(({ invariant, sentence }) => [invariant, sentence])).toEqual([
-      ['quorum-to-lead', 'Unelected leader: node B led term 3 with 2 of 5 votes (B and E), but a majority is 3.'],
+      ['quorum-to-lead', 'Unelected leader: node B led term 3 with 2 of 5 votes, from B and E, but a majority is 3.'],
     ])
     expect(
       wrong.seats.map(({ node, misconception, violations }) => [
