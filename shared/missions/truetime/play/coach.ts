@@ -1,8 +1,9 @@
-// The coach of `truetime`. A write takes `TT.now().latest` as its timestamp, and waits before it commits. Its timestamp
-// must also exceed that of every read that was answered.
+// The coach of `truetime`. A write takes `TT.now().latest` as its timestamp, and waits before it commits. A read
+// returns the version at its timestamp, which every later write must exceed.
 
 import type { PlayText } from '#text/missions/truetime'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { PAUSE } from '../../kit/play.ts'
 import type { Timestamp } from '../clock.ts'
 import type { KnownVersion } from '../queries.ts'
 import type { TrueTimeTypes } from '../state.ts'
@@ -12,6 +13,7 @@ import type { Marker } from './timeline.ts'
 type Step = ScriptStep<TrueTimeTypes>
 type Lesson = CoachLesson<TrueTimeTypes>
 
+const OLDEST = { value: 30, timestamp: 80 }
 const OLD = { value: 40, timestamp: 104 }
 const NEW = { value: 50, timestamp: 118 }
 const MIDDLE: Timestamp = 114
@@ -22,7 +24,7 @@ const RIVAL_AT: Timestamp = 116
 /** The interval is [110, 118], and the time masters have answered three polls. */
 const prepare: Step = {
   set({ disk, memory, clockMs }) {
-    disk.versions = [{ value: 30, timestamp: 80 }, OLD]
+    disk.versions = [OLDEST, OLD]
     disk.lastUsed = OLD.timestamp
     memory.bounds = { earliestMs: 110_400, latestMs: 117_600, atMs: clockMs }
     memory.polls = [65_000, 35_000, 5_000].map(agoMs => ({
@@ -35,10 +37,7 @@ const prepare: Step = {
 
 const write: Step = { request: { kind: 'write', key: 'x', value: NEW.value } }
 const writeArrives: Step[] = [prepare, write]
-const readIsAnswered: Step[] = [
-  { from: 'B', message: { kind: 'read', readId: 'B1', key: 'x', timestamp: READ_AT } },
-  { act: { kind: 'answer-peer', message: 1, value: OLD.value } },
-]
+const read: Step = { from: 'B', message: { kind: 'read', readId: 'B1', key: 'x', timestamp: READ_AT } }
 const inCommitWait: Step[] = [
   ...writeArrives,
   { act: { kind: 'assign', request: 1, source: 'latest' } },
@@ -96,16 +95,15 @@ export const createCoachLessons = (t: PlayText): Lesson[] => [
     ),
   },
   {
-    script: [prepare, ...readIsAnswered, write],
-    rightOption: 'after-last',
-    sequel: [],
-    ...t.coach.lastUsed,
-    drawRisk: drawRiskOf(
-      option => ({
-        written: { value: NEW.value, timestamp: option === 'middle' ? MIDDLE : NEW.timestamp, isCommitted: true },
-        marker: { timestamp: READ_AT, label: ({ timestamp }) => t.pictures.returned({ timestamp, value: NEW.value }) },
-      }),
-      t,
-    ),
+    script: [prepare, read],
+    rightOption: 'newer',
+    sequel: [PAUSE, write, { act: { kind: 'assign', request: 1, source: 'after-last' } }],
+    ...t.coach.read,
+    drawRisk(self, context, option) {
+      const label: Marker['label'] =
+        option === 'wait' ? t.board.readAt : ({ timestamp }) => t.pictures.returned({ timestamp, value: OLDEST.value })
+      const marker: Marker = { timestamp: READ_AT, label, color: 'fault' }
+      return drawBoardWith({ ...timelineOf(self, undefined, t.board), marker }, self, context, t.board)
+    },
   },
 ]

@@ -3,14 +3,14 @@ import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts
 import { missions } from '#shared/missions/index.ts'
 import type { Action, TimestampSource, TrueTimeTypes } from '#shared/missions/truetime/state.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
+import { afterReadAt120 } from './scripts.ts'
 
 const mission = missions['truetime']!
 
-// In each lesson of the coach, x is 40, and a write of 50 arrives during [110, 118].
+// In the first two lessons of the coach, x is 40, and a write of 50 arrives during [110, 118].
 const lessons = mission.play.coach(undefined)
 const newWrite = lessons[0]!.script
 const inCommitWait = lessons[1]!.script
-const afterReadAt120 = lessons[2]!.script
 const read = (timestamp: number): ScriptStep<TrueTimeTypes> => ({ request: { kind: 'read-at', key: 'x', timestamp } })
 const readAt = (timestamp: number): ScriptStep[] => [...inCommitWait, read(timestamp)]
 

@@ -13,10 +13,11 @@ import { tierOf } from '../../../helpers/missions.ts'
 import { playWithStudents } from '../../review/debrief/students.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { spanishMissions } from '../spanish-missions.ts'
+import { afterReadAt120 } from './scripts.ts'
 
 const mission = missions['truetime']!
 const { play } = mission
-const [, commitWait, lastUsed] = play.coach(undefined)
+const [, commitWait] = play.coach(undefined)
 
 const selfAfter = (...steps: readonly ScriptStep[]) => runScript(mission, createScriptedNode(mission), steps).self
 const boardAfter = (...steps: readonly ScriptStep[]) =>
@@ -41,7 +42,7 @@ describe('the board of truetime', () => {
 
   test('says whether a read or a write raised the last used timestamp', () => {
     expect(textsOf(boardAfter(...committed))).toContain(texts.play.board.lastUsed({ timestamp: 118, isRead: false }))
-    expect(textsOf(boardAfter(...lastUsed!.script))).toContain(
+    expect(textsOf(boardAfter(...afterReadAt120))).toContain(
       texts.play.board.lastUsed({ timestamp: 120, isRead: true }),
     )
   })
@@ -61,7 +62,7 @@ describe('the board of truetime', () => {
 
 test('the card that reads the clock by hand shows the request, and not an earlier reply of a time master', () => {
   const reply = { kind: 'time-reply', sentAtMs: 0, timeMs: 0 }
-  const self = selfAfter({ from: 'E', message: reply }, ...lastUsed!.script, {
+  const self = selfAfter({ from: 'E', message: reply }, ...afterReadAt120, {
     set: ({ memory }) => void Object.assign(memory, { started: {} }),
   })
   const request = self.requests[0]!
@@ -73,7 +74,7 @@ test('the card that reads the clock by hand shows the request, and not an earlie
 
 describe('the debrief of truetime', () => {
   test('shows the same read with two answers after a write below it', () => {
-    const self = selfAfter(...lastUsed!.script)
+    const self = selfAfter(...afterReadAt120)
     const action = { kind: 'assign', request: 1, source: 'latest' }
     const { mistake } = judgeUnprompted(mission, self, action)
     const truth = { nodes: [{ self }] } as unknown as GlobalState
@@ -89,8 +90,8 @@ describe('the debrief of truetime', () => {
     ['a supposed one', [{ afterMs: 20_000 }], /^At B, “latest” was 14\d, but it could have been 117\./],
   ])('shows a lower timestamp at another node after an unnoticed early commit: %s', (_name, otherSteps, caption) => {
     const assign = { act: { kind: 'assign', request: 1, source: 'after-last' } }
-    const self = selfAfter(...lastUsed!.script, assign, { afterMs: 4_000 })
-    const other = { ...selfAfter(...lastUsed!.script, ...otherSteps), id: 'B' }
+    const self = selfAfter(...afterReadAt120, assign, { afterMs: 4_000 })
+    const other = { ...selfAfter(...afterReadAt120, ...otherSteps), id: 'B' }
     const truth = { nodes: [{ self }, { self: other }] } as unknown as GlobalState
     const action = { kind: 'commit', request: 1 }
     const { mistake } = judgeUnprompted(mission, self, action)
