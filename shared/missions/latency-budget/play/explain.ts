@@ -23,7 +23,7 @@ import {
   stallRemainingMs,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import { receivedCount } from '../state.ts'
+import { fanOutOf, receivedCount } from '../state.ts'
 import type { Action, LatencyBudgetTypes, PageRequest, Self } from '../state.ts'
 import { drawTraceBoard } from './board.ts'
 import { drawQueues, knownQueues } from './queues.ts'
@@ -93,7 +93,11 @@ function describeDelay(decision: Decision, request: PageRequest, t: DebriefText[
       if (!isStalled(replica.self)) return { isLasting: false, text: t.queued({ position: index + 1, node: peer }) }
       return { isLasting: true, text: t.stalled({ node: peer, ms: stallRemainingMs(replica.self) }) }
     })
-  return (causes.find(({ isLasting }) => isLasting) ?? causes[0])?.text ?? t.load({ count: countQueued(decision) })
+  const cause = causes.find(({ isLasting }) => isLasting) ?? causes[0]
+  if (cause !== undefined) return cause.text
+  const missing = Object.values(fanOutOf(self, request) ?? {}).filter(({ received }) => received === null)
+  const rejected = missing.flatMap(({ attempts }) => attempts).findLast(({ isRejected }) => isRejected)
+  return rejected === undefined ? t.unasked : t.rejected({ node: rejected.to })
 }
 
 /** Returns what a correct node does next about a request. */
