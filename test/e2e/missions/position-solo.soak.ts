@@ -15,7 +15,7 @@ const app = setUpApp('position-alone')
 
 test('solo play seats the student at a chosen start position, which is in the URL and survives a reload', async () => {
   const page = await app.visit('/course#replicated-log')
-  await page.getByRole('link', { name: 'Figure 7' }).click()
+  await page.getByRole('link', { name: 'Seven different logs' }).click()
   await leaveBriefing(page)
   await advanceToOption(page, 'grant-vote')
   expect(page.url()).toContain('position=figure-7')

@@ -53,7 +53,7 @@ describe('replicated-log', () => {
     })
     const { a } = story
     await skipCoach(a)
-    await a.find('h1, h2', 'Figure 8')
+    await a.find('h1, h2', 'An entry from an old term')
     await story.start(true)
     await story.play(a, 'commit 2')
     await waitForBoard(a, 'commit index is 2')
@@ -121,7 +121,7 @@ describe('byzantine', () => {
 
     expect(await reviewKind(loyal)).toBe('safety-violation')
     expect(loyal.texts('.debrief-panel[data-panel="truth"] span').join()).toBe(
-      'In battle 1, the commander B (Bo) was the traitor. The picture assumes no further mistakes.',
+      'In battle 1, the commander B (Bo) was the traitor. The picture shows how it ends if all later decisions are right.',
     )
     expect(await reviewKind(traitor)).toBeNull()
     await loyal.click('button', debriefText.continue)

@@ -11,7 +11,7 @@ describe('the course page', () => {
 
   test('opens an optional round', async () => {
     const tab = await site.visit('/course#replicated-log')
-    await tab.click('link', /Figure 7/)
+    await tab.click('link', /Seven different logs/)
     await tab.waitForText(playText.youAre({ node: 'F' }))
   })
 
