@@ -33,6 +33,8 @@ import type { ExplainedWin } from './verdict.ts'
 import { AttackedSimulation, isOffered, isWantedReply, lieFor, replyTo, runAttack } from './run.ts'
 import type { AttackRun } from './run.ts'
 
+const ROOM_AFTER_WIN_MS = 3_000
+
 /** One condition of the goal. */
 export interface Tick {
   text: string
@@ -56,6 +58,7 @@ class TimerWatch implements LaneTimer {
   readonly timer: PuzzleTimer
   /** The last run while it lasts, with its due time on the node's clock. */
   #open: { run: TimerRun; dueMs: number } | null = null
+  #lastDueMs: number | null = null
 
   constructor(timer: PuzzleTimer) {
     this.timer = timer
@@ -82,7 +85,11 @@ class TimerWatch implements LaneTimer {
     if (this.#open === null) {
       const elapsedMs = elapsedOf(reading.dueMs, reading.limitMs)
       const limitMs = Math.max(reading.limitMs, reading.dueMs - self.clockMs)
-      const run: TimerRun = { fromMs: nowMs, toMs: nowMs, elapsedMs: [elapsedMs, elapsedMs], limitMs }
+      // A lease may count from its request. Its line then begins there too, unless an earlier run is in the way.
+      const isBackdated = reading.dueMs !== this.#lastDueMs && nowMs - elapsedMs >= (this.runs.at(-1)?.toMs ?? 0)
+      const leadMs = isBackdated ? elapsedMs : 0
+      const run: TimerRun = { fromMs: nowMs - leadMs, toMs: nowMs, elapsedMs: [elapsedMs - leadMs, elapsedMs], limitMs }
+      this.#lastDueMs = reading.dueMs
       this.runs.push(run)
       this.#open = { run, dueMs: reading.dueMs }
     }
@@ -245,6 +252,13 @@ function describeMiss(
   return state === '' ? null : texts.miss.otherState({ node: condition.node, state })
 }
 
+/** Lengthens a run that is won at its very end, where the decisive states would have no room for their text. */
+function withRoomAfterWin(game: Game, run: AttackRun): AttackRun {
+  const reachedAtMs = markStates(game.puzzle.setup, { ...run, endMs: 0 }).map(({ atMs }) => atMs)
+  const endMs = Math.max(0, ...reachedAtMs) + ROOM_AFTER_WIN_MS
+  return run.isWon && endMs > run.endMs ? runAttack(game, run.attack, endMs) : run
+}
+
 /** Runs an attack and draws it, at least until `endMsMin`. */
 export function drawAttack(game: Game, attack: Attack, endMsMin: SimMs = 0): AttackPicture {
   const { puzzle, mission, settings, nodes, unfixed } = game
@@ -256,7 +270,7 @@ export function drawAttack(game: Game, attack: Attack, endMsMin: SimMs = 0): Att
       unfixed,
       attack.filter(move => isOffered(unfixed, move)),
     )
-  const run = runAttack(game, attack, Math.max(endMsMin, harmful?.endMs ?? 0))
+  const run = withRoomAfterWin(game, runAttack(game, attack, Math.max(endMsMin, harmful?.endMs ?? 0)))
   const explanation = explainWin(game, run)
   const { trace, lanes } = observeRun(game, run)
   const recording = {

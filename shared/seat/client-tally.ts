@@ -12,11 +12,12 @@ export interface ClientTally {
   readonly served: number
   readonly gaveUp: number
   readonly declined: number
+  readonly redirected: number
   /** How many complaints the node has received, and the latest with its time on the node's clock. Absent if none. */
   readonly complaints?: { count: number; latest: Complaint; atMs: ClockMs }
 }
 
-export const EMPTY_TALLY: ClientTally = { served: 0, gaveUp: 0, declined: 0 }
+export const EMPTY_TALLY: ClientTally = { served: 0, gaveUp: 0, declined: 0, redirected: 0 }
 
 /** Returns the tally after a fact. It is the same object unless the fact is about how a request ended. */
 export function addToTally({ workload }: MissionModel, tally: ClientTally, fact: VisibleFact): ClientTally {
@@ -25,8 +26,9 @@ export function addToTally({ workload }: MissionModel, tally: ClientTally, fact:
     return { ...tally, served: tally.served - Number(fact.wasServedHere), complaints }
   }
   if (fact.kind === 'expired') return { ...tally, gaveUp: tally.gaveUp + 1 }
-  if (fact.kind === 'redirected' && workload.redirectsAreRoutine === true) return tally
-  if (fact.kind !== 'replied' && fact.kind !== 'redirected') return tally
-  const isServed = fact.kind === 'replied' && (workload.outcome?.(fact.reply) ?? 'served') === 'served'
+  if (fact.kind === 'redirected')
+    return workload.redirectsAreRoutine === true ? tally : { ...tally, redirected: tally.redirected + 1 }
+  if (fact.kind !== 'replied') return tally
+  const isServed = (workload.outcome?.(fact.reply) ?? 'served') === 'served'
   return isServed ? { ...tally, served: tally.served + 1 } : { ...tally, declined: tally.declined + 1 }
 }

@@ -104,7 +104,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
     await chooseByKey(page, 'redirect')
     // A node that has not heard a leader yet asks where to.
     if (await page.locator('[data-option="B"]').isVisible()) await chooseByKey(page, 'B')
-    await waitForEffect(page.locator('.tally-line.is-declined[data-count="1"]'))
+    await waitForEffect(page.locator('.tally-line.is-redirected[data-count="1"]'))
     await expectOk(
       instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 28_000 }),
     )

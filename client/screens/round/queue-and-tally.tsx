@@ -55,7 +55,7 @@ export function SituationQueue({ mission, queue, onNext, onSkip }: SituationQueu
 }
 
 interface TallyLineProps {
-  name: 'served' | 'gaveUp' | 'declined' | 'complained'
+  name: 'served' | 'gaveUp' | 'declined' | 'redirected' | 'complained'
   count: number
   labels?: MissionPlay['tallyLabels']
   isAnimated: boolean
@@ -114,8 +114,9 @@ export function ClientTallyView({ tally, labels, isAnimated }: ClientTallyProps)
       <TallyLine name="gaveUp" count={tally.gaveUp} labels={labels} isAnimated={isAnimated}>
         {tally.gaveUp > 0 && <ClientGlyph hasGivenUp />}
       </TallyLine>
-      <TallyLine name="declined" count={tally.declined} labels={labels} isAnimated={isAnimated}>
-        <Icon name="right" label={texts.tally.declinedNote} />
+      <TallyLine name="declined" count={tally.declined} isAnimated={isAnimated} />
+      <TallyLine name="redirected" count={tally.redirected} isAnimated={isAnimated}>
+        <Icon name="right" />
       </TallyLine>
     </section>
   )

@@ -83,11 +83,11 @@ interface RoundProps {
 function useRoundSounds({ student }: StudentSession, { self }: SeatState, card: DecisionCardView, isEnabled: boolean) {
   const situations = card.situation === null ? card.queue : [card.situation, ...card.queue]
   const isUrgent = ({ deadlineMs }: Situation) => deadlineMs !== null && deadlineMs - self.clockMs < DEADLINE_WARNING_MS
-  const { served, declined } = student.round.tally.value
+  const { served, declined, redirected } = student.round.tally.value
   const current = {
     keys: situations.map(({ key }) => key),
     urgentKeys: situations.filter(isUrgent).map(({ key }) => key),
-    answeredCount: served + declined,
+    answeredCount: served + declined + redirected,
     question: student.question.value?.n,
   }
   const last = useRef(current)

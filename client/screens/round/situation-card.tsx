@@ -9,6 +9,7 @@ import { Icon } from '../../components/icon.tsx'
 import { withOwnNode } from '#shared/describe/own-node.ts'
 import type { PacingView, AnswerVerdict } from '#shared/analysis/decisions/self-pacing.ts'
 import { formatFieldValue } from '#shared/describe/field-value.ts'
+import { DELAY } from '#shared/sim/model/mistake.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '#text/play'
@@ -213,12 +214,14 @@ interface Moment {
 function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): Content {
   const { mistake, isJudged, isNewlyAutomated } = verdict
   const explanation = mistake && withOwnNode(self.id, () => mission.view.describeMistake(self.id, mistake))
+  // The shared sentence for a delay is about a card that nobody answered. The card's rule says what was due.
+  const isWrongWait = mistake?.code === DELAY.code
   if (explanation !== null)
     return {
       cardKey: 'verdict',
       glyph: <Icon name="cross" sizePx={24} />,
-      facts: texts.pacing[mistake?.severity === 'unsafe' ? 'unsafe' : 'wrong'](verdict),
-      rule: explanation.advice ?? explanation.sentence,
+      facts: texts.pacing[mistake?.severity === 'unsafe' ? 'unsafe' : isWrongWait ? 'wrongWait' : 'wrong'](verdict),
+      rule: explanation.advice ?? (isWrongWait ? verdict.situation.rule : explanation.sentence),
       options: [{ id: 'continue', label: texts.pacing.continue }],
     }
   return {

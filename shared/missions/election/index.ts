@@ -64,7 +64,6 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play, kit),
       idleStatus: self => describeIdle(self, t.play),
-      tallyLabels: { declined: t.play.redirected },
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },

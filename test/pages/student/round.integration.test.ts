@@ -51,7 +51,7 @@ describe('a student in a round', () => {
     const leader = /Redirect to ([BC])/.exec(a.text())?.[1]
     if (leader === undefined) await chooseOption(a, 'redirect', story)
     await story.choose(a, leader === undefined ? 'C' : 'redirect')
-    await a.find('.tally-line.is-declined[data-count="1"]')
+    await a.find('.tally-line.is-redirected[data-count="1"]')
     await a.click('button', playText.messages)
     await a.find('.last-answers', playText.redirectedTo({ node: leader ?? 'C' }))
   })

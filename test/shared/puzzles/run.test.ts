@@ -73,6 +73,12 @@ describe('the end of the diagram', () => {
   test('moves past a harm that comes later', () =>
     expect(drawAttack(short, short.puzzle.attack)).toMatchObject({ run: { isWon: true }, diagram: { toMs: 16_000 } }))
 
+  test('leaves room after a state that wins at the last moment', () => {
+    const { diagram } = drawAttack(gameWith('longer-timeout'), attackOf('pause A 11400'))
+    expect(diagram.toMs).toBe(35_000)
+    expect(diagram.messages).toContainEqual(expect.objectContaining({ from: 'A', label: 'result' }))
+  })
+
   test('lets a delay of both writes win half-fence', () => {
     const codes = ['delay A>C write 1 101 #1', 'delay D>C write 2 101 #1']
     expect(checkAttack(gameWith('half-fence'), codes)).toMatchObject({ ok: true, run: { isWon: true, endMs: 39_000 } })
@@ -183,6 +189,11 @@ describe('the picture of an attack', () => {
       expect(runsOf(8_500, 'clock-back B 5400')).toMatchObject([
         { toMs: 5_400, elapsedMs: [0, 5_400] },
         { toMs: 11_500, elapsedMs: [2_400, 8_500] },
+      ]))
+
+    test('begins a lease’s line at the request from which it counts', () =>
+      expect(drawAttack(gameWith('gc-pause'), []).diagram.lanes[3]?.timers?.[0]?.runs).toEqual([
+        { fromMs: 14_000, toMs: 24_000, elapsedMs: [0, 10_000], limitMs: 12_000 },
       ]))
 
     test('says how close it came to expiring', () =>

@@ -9,7 +9,7 @@ const replied: VisibleFact = { kind: 'replied', atMs: 0, request: 1, reply: { ki
 
 test.each<[string, VisibleFact, Partial<Mission['workload']>, object]>([
   ['a refusal as declined', replied, { outcome: () => 'refused' }, { declined: 1 }],
-  ['a redirect as declined', redirected, {}, { declined: 1 }],
+  ['a redirect apart from refusals', redirected, {}, { redirected: 1 }],
   ['a routine redirect as nothing', redirected, { redirectsAreRoutine: true }, {}],
   ['a timeout as a client that gave up', { kind: 'expired', atMs: 0, request: 1 }, {}, { gaveUp: 1 }],
 ])('addToTally counts %s', (_, fact, workload, counted) => {

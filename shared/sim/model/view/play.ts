@@ -227,8 +227,8 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
    * node has chosen to wait, if the board shows it.
    */
   idleStatus(self: Self<S>, situation?: Situation<S> | null): IdleStatus
-  /** Labels the counts of requests where "served", "gave up" or "declined" does not fit. */
-  tallyLabels?: { [name in 'served' | 'gaveUp' | 'declined']?: (values: { count: number }) => string }
+  /** Labels the counts of requests where "served" or "timed out" does not fit. */
+  tallyLabels?: { [name in 'served' | 'gaveUp']?: (values: { count: number }) => string }
   /**
    * For a mission whose story has no clients. `served` names what availability counts, and `report` relabels the rows
    * and groups of a report, by their keys in `report-metrics.json`.

@@ -42,7 +42,7 @@ const snapshot = (rest: Partial<SelfSnapshot> = {}): SelfSnapshot => ({
   visibleFacts: [],
   frozen: false,
   crashed: null,
-  tally: { served: 0, gaveUp: 0, declined: 0 },
+  tally: { served: 0, gaveUp: 0, declined: 0, redirected: 0 },
   ...rest,
 })
 
