@@ -68,8 +68,13 @@ export function truncateText(text: string, width: number): string {
   for (let length = text.length - 1; length >= 2; length--) {
     // A part of a number would read as another number.
     if (/^\d[.,]?\d|^[.,]\d/.test(text.slice(length - 1))) continue
-    const start = `${text.slice(0, length).trimEnd()}…`
-    if (textWidth(start) <= width) return start
+    const start = text.slice(0, length).trimEnd()
+    if (textWidth(`${start}…`) > width) continue
+    // A leading counter or vector is shown whole or not at all, and is clearer without a scrap of the next word.
+    const [clock] = /^(\(\d+\)|\[[\d,]+])/.exec(text) ?? []
+    if (clock === undefined || /\p{L}{4}$/u.test(start)) return `${start}…`
+    const words = text.slice(0, Math.max(0, text.lastIndexOf(' ', length)))
+    return words.length > clock.length ? `${words}…` : textWidth(clock) <= width ? clock : ''
   }
   return ''
 }

@@ -4,6 +4,7 @@
 import { texts as t } from '#text/puzzles/logical-clocks'
 import type { Entry, LogicalClocksTypes, Self, Verb } from '../../missions/logical-clocks/state.ts'
 import { fail } from '../../sim/model/assert.ts'
+import { NODE_IDS } from '../../sim/model/types.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { LaneState } from '../../sim/model/view/sequence.ts'
 import type { ScriptedRequest } from '../../sim/model/workload.ts'
@@ -47,8 +48,15 @@ function statusOf(self: Self): LaneState {
   return { label: isShipped ? status.shipped : isPaid ? status.paid : status.created, tone: 'active' }
 }
 
-/** `formatClock` is given the number of applied operations from each node. */
-const labelsWith = (formatClock: (counts: readonly number[]) => string): PuzzleLabels<LogicalClocksTypes> => ({
+/** Returns an operation's vector timestamp, which counts the operation itself as well as its dependencies. */
+const vectorOf = ({ origin, seq, dependencies }: Entry): number[] =>
+  dependencies.map((count, seat) => (NODE_IDS[seat] === origin ? seq : count))
+
+/** `formatClock` is given a number of operations from each node: those applied, or those that `countsOf` returns. */
+const labelsWith = (
+  formatClock: (counts: readonly number[]) => string,
+  countsOf = ({ dependencies }: Entry) => dependencies,
+): PuzzleLabels<LogicalClocksTypes> => ({
   role: () => t.labels.replica,
   state(self) {
     const { log } = self.disk
@@ -64,7 +72,7 @@ const labelsWith = (formatClock: (counts: readonly number[]) => string): PuzzleL
     return { label: `${formatClock(counts)} ${label}`.trim(), tone }
   },
   message: body =>
-    body.kind === 'operation' ? `${nameOf(body.entry)} ${formatClock(body.entry.dependencies)}`.trim() : '',
+    body.kind === 'operation' ? `${nameOf(body.entry)} ${formatClock(countsOf(body.entry))}`.trim() : '',
   request: operation => (operation.kind === 'place' ? nameOf(operation) : ''),
   reply: () => t.labels.reply,
   // An acknowledgement only stops retransmissions, and the puzzles have none.
@@ -170,7 +178,7 @@ export const causalOrder = defineSeries<LogicalClocksTypes>({
     replaces: () => ({}),
     rules: [...commonRules, t.rules.vector, t.rules.holdByVector],
     legend: t.legends.vector,
-    labels: labelsWith(counts => `[${counts.join(',')}]`),
+    labels: labelsWith(counts => `[${counts.join(',')}]`, vectorOf),
   },
   ending: t.ending,
   source: {

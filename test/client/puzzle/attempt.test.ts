@@ -188,6 +188,15 @@ test('an address holds a puzzle, its fix and an attack', () =>
 test('a short bar never shows a part of a number', () =>
   expect(truncateText('has $100 left', textWidth('has $10…'))).toBe('has $…'))
 
+test.each([
+  ['(2) holds ship', '(2) holds s…', '(2) holds…'],
+  ['(2) holds ship', '(2) h…', '(2)'],
+  ['[0,0,1] holds ship', '[0,0,1…', '[0,0,1]'],
+  ['[0,0,1] holds ship', '[0,…', ''],
+])('the state "%s" keeps whole words and a whole clock in the room of "%s"', (state, room, shown) =>
+  expect(truncateText(state, textWidth(room))).toBe(shown),
+)
+
 test('an edit moves neither the lanes nor the time axis', () => {
   const frameOf = (...codes: string[]) => {
     const { lanes, axis, scale } = layoutSequence(drawAttack(game, attackOf(...codes)).diagram, {

@@ -55,16 +55,13 @@ describe('a self-paced round', () => {
   })
 
   test('answers a wrong Wait with the card’s rule, and does not blame the student’s speed', async () => {
-    const tab = await startSoloRound(site, 'mission=heartbeat&seed=3')
-    for (;;) {
-      while (tab.all('.decision-option').length === 0) await tab.advance(500)
-      const rule = tab.texts('.decision-rule').join('')
-      await chooseOption(tab, tab.all('.decision-option').at(-1)!.dataset['option']!)
-      if (tab.all('[data-option="continue"]').length === 0) continue
-      expect(tab.texts('.decision-head h2')).toEqual([playText.pacing.wrongWait({ label: 'Wait' })])
-      expect(tab.texts('.decision-rule').join('')).toMatch(rule === '' ? /of silence/ : rule)
-      return
+    const tab = await start()
+    while (tab.all('[data-option="continue"]').length === 0) {
+      while (tab.all('[data-option="wait"]').length === 0) await tab.advance(500)
+      await chooseOption(tab, 'wait')
     }
+    expect(tab.texts('.decision-head h2')).toEqual([playText.pacing.wrongWait({ label: 'Wait' })])
+    expect(tab.texts('.decision-rule').join('')).toMatch(/3 replies/)
   })
 
   test('calls a decision mastered only after a right answer without its rule', async () => {

@@ -82,7 +82,7 @@ const voteCard = (self: Self, message: InboxMessage<Message>, t: CardText): Card
   facts: t.voteRequested({ node: message.from, term: message.body.term }),
   subject: t.voteRequested({ node: message.from, term: message.body.term }),
   unblocks: true,
-  rule: t.voteRule({ delayMs: self.timings.voteDelayMs }),
+  rule: isVoteDelayed(self) ? t.voteDelayRule({ delayMs: self.timings.voteDelayMs }) : t.voteRule,
   options: [
     actionOption(t.grant, { kind: 'grant-vote', message: message.n }),
     // A message that has been handled cannot be denied any more, but the node can still withhold its vote.

@@ -200,23 +200,22 @@ function withHandles(self: Self, picture: ClockPicture, t: PlayText): ClockPictu
   return { ...picture, events: events.map(explorable), held: { ...held, handle } }
 }
 
-/** Returns the button that changes the retransmission interval. */
+/** Returns the button that changes the retransmission interval. The compact board has no room for its label. */
 function intervalMark({ disk }: Self, { size }: Context, t: PlayText): BoardMark {
-  const seconds = `${Math.round(disk.retransmitIntervalMs / 1_000)} s`
-  const label = size.isCompact ? seconds : `${t.board.retransmit} ${seconds}`
+  const label = `${t.board.retransmit} ${Math.round(disk.retransmitIntervalMs / 1_000)} s`
   const radius = size.fontPxMin * 0.4
   const width = estimateTextWidth(label, size.fontPxMin) + 6 * radius
   const iconX = 2.2 * radius - width / 2
   const paint = { stroke: 'accent-ink' } as const
   const shapes = [
-    centredRect(width, size.isCompact ? 19 : 34, { fill: 'ground', stroke: 'edge', strokeWidth: 1 }, 17),
+    centredRect(width, 34, { fill: 'ground', stroke: 'edge', strokeWidth: 1 }, 17),
     polyline(arcPoints([iconX, 0], 0.2, 1, radius), paint),
     ...arrow([iconX - 1, -radius], [iconX + radius, -radius], paint, radius),
     text([1.3 * radius, 0], label, { sizePx: size.fontPxMin }),
   ]
   const action = { kind: 'set-retransmit-interval' }
   const handle: Handle = { kind: 'act', label: t.board.changeInterval, size: [width, 34], action }
-  return mark('interval', size.isCompact ? [42, COMPACT_HEADER_Y] : [900, WIDE_FOOTER_Y], shapes, handle)
+  return mark('interval', [900, WIDE_FOOTER_Y], shapes, handle)
 }
 
 /** Returns the button that ends exploring. It takes the place of the interval. */
@@ -271,10 +270,8 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
     context.size.isCompact || context.situation !== null || isExploring ? null : footnoteOf(self, current, t)
   const footnoteMarks =
     footnote === null ? [] : [textMark('footnote', [140, WIDE_FOOTER_Y], footnote, { sizePx: 18, anchor: 'start' })]
-  return {
-    summary,
-    marks: [...marks, isExploring ? backMark(context, t) : intervalMark(self, context, t), ...footnoteMarks],
-  }
+  const interval = context.size.isCompact ? [] : [intervalMark(self, context, t)]
+  return { summary, marks: [...marks, ...(isExploring ? [backMark(context, t)] : interval), ...footnoteMarks] }
 }
 
 // The panel that compares two vectors entry by entry. On the wide board they stand on end, with each entry on its

@@ -128,8 +128,13 @@ function axisMarks({ diagram, layout, columns }: Scene, t: PlayText): BoardMark[
   const bottom = yOf(diagram.lanes.length - 1) - axisY + eventPx * 0.6
   const gridLine = line([0, size.fontPxMin - 2], [0, bottom], { stroke: 'line', strokeWidth: 1 })
   const title = textMark('axis', [xOf(0) - 30, axisY], t.board.lamportTime, { ...font, anchor: 'end' })
+  // The compact board has room only at the right end, where a held operation has its label.
+  const lines = t.board.lamportTimeLines.map((part, row) =>
+    text([0, row * size.fontPxMin], part, { ...font, anchor: 'end' }),
+  )
+  const compactTitle = diagram.held !== undefined ? [] : [mark('axis', [size.width - 4, axisY], lines)]
   return [
-    ...(size.isCompact ? [] : [title]),
+    ...(size.isCompact ? compactTitle : [title]),
     ...columns.map((time, column) =>
       mark(`time ${time}`, [xOf(column), axisY], [gridLine, text([0, 0], String(time), font)]),
     ),

@@ -163,14 +163,20 @@ const fitVersionLabel = (label: string, { size, pitch }: Layout): string =>
 
 function replicaMarks(picture: QuorumPicture, layout: Layout, context: PictureContext, t: PlayText): BoardMark[] {
   const copies = picture.replicas.flatMap(({ copy }) => copy ?? [])
+  const versions = copies.map(({ version }) => version)
   // Stacks differ by one layer per distinct version, since counters that were taken from a clock are far apart.
   const ageOf = ({ version }: VersionedValue): number =>
     new Set(copies.filter(other => isNewerVersion(other.version, version)).map(other => other.version.join())).size
   const labelOf = (copy: VersionedValue): string => fitVersionLabel(`v${versionName(copy, picture.replicas)}`, layout)
   const firstNewest = picture.replicas.find(({ copy }) => copy !== null && ageOf(copy) === 0)
+  const { fontPxMin } = layout.size
+  const tieLabel = text([0, -fullHeightOf(layout) - layout.radius / 4 - fontPxMin / 2], t.board.winsTie, {
+    sizePx: fontPxMin,
+  })
   return picture.replicas.flatMap((replica, column) => {
     const { id, copy, isSuperseded } = replica
     const age = copy === null ? 0 : ageOf(copy)
+    const isTied = replica === firstNewest && copy !== null && tieLetter(copy.version, versions) !== ''
     const ageLabel = isSuperseded ? t.board.earlier : age > 0 ? t.board.stale : null
     const isOwn = id === picture.ownId
     const shapes =
@@ -178,7 +184,7 @@ function replicaMarks(picture: QuorumPicture, layout: Layout, context: PictureCo
     const x = layout.xOf(column)
     const peerState = copy === null ? 'unknown' : 'known'
     return [
-      mark(`replica ${id}`, [x, layout.baseY], shapes),
+      mark(`replica ${id}`, [x, layout.baseY], isTied ? [...shapes, tieLabel] : shapes),
       // A handle is centred on its mark, so it needs one at the middle of the stack.
       mark(
         `middle ${id}`,
