@@ -143,7 +143,11 @@ export function ProjectorChallenge({ view, slide }: { view: ProjectorView; slide
   const unsafe = commonestUnsafeOf(overview)
   if (slide.frame !== undefined && typeof story === 'object' && unsafe !== null)
     return (
-      <Screen class="projector-story" title={story.title} aside={<b>{challenge.describeSetting(unsafe)}</b>}>
+      <Screen
+        class="projector-story"
+        title={story.title}
+        aside={<b>{texts.botsWith({ setting: challenge.describeSetting(unsafe) })}</b>}
+      >
         <StoryStepView steps={story.steps} index={Math.min(slide.frame, story.steps.length - 1)} />
       </Screen>
     )

@@ -74,7 +74,7 @@ function Question(props: CompareScreensProps) {
 
 function Answer(props: CompareScreensProps) {
   const { mission, moments, split, node, names, onContinue, onReplay } = props
-  const { atMs, fromMs, leader } = split
+  const { atMs, fromMs, leader, isPartition } = split
   const across = nodesAcross(split, node)
   const [other = node, setOther] = useState(leader !== null && across.includes(leader) ? leader : across[0])
   const ownScreen = useMemo(() => moments.screenAt(node, atMs), [moments, node, atMs])
@@ -106,7 +106,7 @@ function Answer(props: CompareScreensProps) {
           {texts.decisions}
         </Button>
         <p>
-          {texts.began({ fromMs })} {leader !== null && texts.elected({ side, leader })}
+          {texts.began({ fromMs, isPartition })} {leader !== null && texts.elected({ side, leader })}
         </p>
         <Button icon="play" onClick={() => onReplay(replayFragment({ atMs: fromMs, node }))}>
           {texts.replay({ fromMs })}

@@ -21,6 +21,8 @@ export interface Split {
   majority: readonly NodeId[]
   /** The last node of the majority to become the leader during the split. */
   leader: NodeId | null
+  /** False if the adversary made the split, by stopping each message between the sides. */
+  isPartition: boolean
 }
 
 function isEveryNodeRunning({ facts, nodes }: RoundTrace, atMs: SimMs): boolean {
@@ -34,7 +36,7 @@ function isEveryNodeRunning({ facts, nodes }: RoundTrace, atMs: SimMs): boolean 
 }
 
 /** Returns the split at the end of an isolation. Null unless a majority of its peers was not isolated then. */
-function splitAtEnd(isolation: Isolation, isolations: readonly Isolation[], nodes: readonly NodeId[]): Split | null {
+function splitAtEnd(isolation: Isolation, isolations: readonly Isolation[], nodes: readonly NodeId[]) {
   const { fromMs, toMs, leader } = isolation
   const atMs = toMs - 1
   const current = isolations.filter(other => other.fromMs <= atMs && atMs < other.toMs)
@@ -53,6 +55,7 @@ function listSplits(mission: Mission, trace: RoundTrace, options: { ignoresAdver
   return isolations
     .filter(({ peers }) => peers.length >= majorityOf(nodes.length))
     .flatMap(isolation => splitAtEnd(isolation, isolations, nodes) ?? [])
+    .map(split => ({ ...split, isPartition: options.ignoresAdversary }))
 }
 
 /**
@@ -60,16 +63,15 @@ function listSplits(mission: Mission, trace: RoundTrace, options: { ignoresAdver
  * discussed, then one that puts every node on a side, and then the longest. Null if the finished round has none.
  */
 export function findSplit(mission: Mission, trace: RoundTrace): Split | null {
-  const partitions = listSplits(mission, trace, { ignoresAdversary: true })
   const rankOf = (split: Split): number =>
     rankByCriteria([
       split.leader !== null,
-      partitions.includes(split),
+      split.isPartition,
       split.minority.length + split.majority.length === trace.nodes.length,
     ])
-  const splits = [...partitions, ...listSplits(mission, trace, { ignoresAdversary: false })].toSorted(
-    (a, b) => rankOf(b) - rankOf(a) || b.atMs - b.fromMs - (a.atMs - a.fromMs),
-  )
+  const splits = [true, false]
+    .flatMap(ignoresAdversary => listSplits(mission, trace, { ignoresAdversary }))
+    .toSorted((a, b) => rankOf(b) - rankOf(a) || b.atMs - b.fromMs - (a.atMs - a.fromMs))
   return splits.find(({ atMs }) => isEveryNodeRunning(trace, atMs)) ?? null
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { SCREENS_MISSION_IDS } from '#shared/classroom/lesson/plan.ts'
 import { stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import { missions } from '#shared/missions/index.ts'
-import { faultBetween, partitionBetween } from '#shared/missions/kit/stages.ts'
+import { adversaryBetween, faultBetween, partitionBetween } from '#shared/missions/kit/stages.ts'
 import type { NodeScreen } from '#shared/review/moments/moments.ts'
 import { arrivalBeforeSplit, findSplit, nodesAcross, silencesAt } from '#shared/review/moments/split.ts'
 import type { Split } from '#shared/review/moments/split.ts'
@@ -20,7 +20,14 @@ function splitOf(missionId: string, plan: readonly MissionStep[], durationMs = 1
 
 describe('findSplit', () => {
   const partition = partitionBetween(10_000, 40_000, 'B', 'D')
-  const split = { atMs: 39_999, fromMs: 10_000, minority: ['B', 'D'], majority: ['A', 'C', 'E'], leader: null }
+  const split = {
+    atMs: 39_999,
+    fromMs: 10_000,
+    minority: ['B', 'D'],
+    majority: ['A', 'C', 'E'],
+    leader: null,
+    isPartition: true,
+  }
 
   test('returns the last millisecond of a partition, and its sides', () =>
     expect(splitOf('quorum-store', [partition])).toEqual(split))
@@ -32,6 +39,9 @@ describe('findSplit', () => {
     const plan = [partitionBetween(40_000, 110_000, 'leader'), partitionBetween(150_000, 230_000, 'A')]
     expect(splitOf('election', plan, 240_000)).toMatchObject({ atMs: 109_999, leader: expect.any(String) })
   })
+
+  test('does not call a split that the adversary made a partition', () =>
+    expect(splitOf('election', [adversaryBetween(0, 300_000)], 300_000)?.isPartition).toBe(false))
 
   test('prefers a partition to a longer split that the adversary made', () => {
     const mission = missions['election']!
@@ -64,7 +74,14 @@ describe('findSplit', () => {
 })
 
 test('a student compares with the other side, or with both if their node was on neither', () => {
-  const split: Split = { atMs: 9, fromMs: 0, minority: ['B'], majority: ['A', 'C', 'E'], leader: null }
+  const split: Split = {
+    atMs: 9,
+    fromMs: 0,
+    minority: ['B'],
+    majority: ['A', 'C', 'E'],
+    leader: null,
+    isPartition: true,
+  }
   expect(['A', 'B', 'D'].map(node => nodesAcross(split, node).join(''))).toEqual(['B', 'ACE', 'BACE'])
 })
 
@@ -83,7 +100,7 @@ test.each([
   [10_000, null],
 ])("arrivalBeforeSplit reads a request's arrival at %i ms from a clock that is ahead", (arrivalMs, expected) => {
   const aheadMs = 5_000
-  const split = { atMs: 39_999, fromMs: 10_000, minority: ['A'], majority: ['B', 'C'], leader: null }
+  const split = { atMs: 39_999, fromMs: 10_000, minority: ['A'], majority: ['B', 'C'], leader: null, isPartition: true }
   const event = { on: 'request', request: { atMs: arrivalMs + aheadMs } }
   const screen = { atMs: split.atMs, self: { clockMs: split.atMs + aheadMs }, situation: { event } } as NodeScreen
   expect(arrivalBeforeSplit(split, screen)).toBe(expected)
