@@ -152,7 +152,7 @@ export function Lobby({ game, lobby, coach, work, hasSeenLesson }: LobbyProps) {
                 <span>{texts[greeting]({ name: game.name.value })} </span>
                 {greeting === 'thanks' ? texts.lessonOver : seatText}
               </h1>
-              {!isTrialPage() && <TableForm game={game} isDue={isTableDue} />}
+              {!isTrialPage() && greeting !== 'thanks' && <TableForm game={game} isDue={isTableDue} />}
               <StepReader />
             </div>
             <div class="meet-node">
@@ -166,7 +166,7 @@ export function Lobby({ game, lobby, coach, work, hasSeenLesson }: LobbyProps) {
         </section>
         <section class="three">
           <ErrorBoundary>{work && <OpenHomeworkList {...work} />}</ErrorBoundary>
-          <CoachButton coach={coach} isSecondary={isTableDue} />
+          {greeting !== 'thanks' && <CoachButton coach={coach} isSecondary={isTableDue} />}
           <ErrorBoundary>
             {lobby.roundNumber === 0 ? (
               <KeyIdeas ownNode={place?.node} />

@@ -28,6 +28,7 @@ test('the end of a lesson thanks a student who played, and welcomes one who arri
   await endRound()
   await command({ kind: 'session', plan: null })
   await ana.waitForText(playText.lessonOver)
+  expect(ana.texts('.lobby form, .lobby .button-primary')).toEqual([])
   await (await join('Ben')).waitForText(playText.betweenLessons({ name: 'Ben' }))
 })
 
