@@ -2,6 +2,7 @@
 // when the cluster's facts show that its step's fault has started or ended, and never by the clock.
 
 import { stepId } from '#shared/chaos/plan-runner.ts'
+import { faultTitle } from '#shared/describe/faults.ts'
 import type { MissionStep, PlannedFault } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Cue, Lesson } from '#shared/sim/model/view/screen.ts'
@@ -101,7 +102,10 @@ interface PlannedCue {
   atMs: SimMs
 }
 
-/** Returns the cues that a round of this length may bring up, each once, for reading before the round. */
+/**
+ * Returns the cues that a round of this length may bring up, each once, for reading before the round. A fault without a
+ * cue appears by its name, unless it is the adversary, which runs throughout.
+ */
 export function plannedCues(runbook: Runbook, endMs: SimMs): PlannedCue[] {
   const { opening } = runbook.cues
   const planned: PlannedCue[] = opening ? [{ cue: opening, atMs: 0 }] : []
@@ -110,6 +114,9 @@ export function plannedCues(runbook: Runbook, endMs: SimMs): PlannedCue[] {
     if (start && atMs < endMs) planned.push({ cue: start, atMs })
     if (end && atMs + (durationMs ?? 0) < endMs) planned.push({ cue: end, atMs: atMs + (durationMs ?? Infinity) })
   }
+  for (const step of runbook.steps)
+    if (step.do === 'fault' && step.cues?.start === undefined && step.type !== 'adversary' && step.atMs < endMs)
+      planned.push({ cue: { text: faultTitle(step.type) }, atMs: step.atMs })
   return planned
     .toSorted((a, b) => a.atMs - b.atMs)
     .filter(({ cue }, index, all) => all.findIndex(first => first.cue === cue) === index)

@@ -12,7 +12,7 @@ import { pathTo } from '../../navigation/paths.ts'
 import { PROGRESS_KEY } from '../../storage/progress.ts'
 import { seatUrl } from '../../navigation/seat-urls.ts'
 import { loadTheme, seatStorageKey, THEME_KEY } from '../../storage/seats.ts'
-import { readKey } from '../../model/read-key.ts'
+import { readKey, shortcutOf } from '../../model/read-key.ts'
 import { language } from '#language'
 import { texts } from '#text/demo'
 import type { ClassView, View } from './scene.ts'
@@ -80,9 +80,10 @@ export function ViewFrame({ view, url, keys, isActive, takesFocus, isLocked, fra
     if (takesFocus && isActive) box.current?.querySelector('iframe')?.focus({ preventScroll: true })
   }, [takesFocus, isActive])
   // The focus can still be on this page: after a click beside the frame, or if the frame loaded late.
-  useShortcutKeys(({ key, code }) => {
-    if (takesFocus && isActive && !isLocked && /^(Digit|Numpad)\d$/.test(code))
-      box.current?.querySelector('iframe')?.contentWindow?.dispatchEvent(new KeyboardEvent('keydown', { key, code }))
+  useShortcutKeys(event => {
+    const key = shortcutOf(event)
+    if (takesFocus && isActive && !isLocked && /^\d$/.test(key))
+      box.current?.querySelector('iframe')?.contentWindow?.dispatchEvent(new KeyboardEvent('keydown', { key }))
   })
   const fit = Math.min(1, height / HEIGHT_MIN[view])
   const scale = fit < SCALE_MIN ? 1 : fit

@@ -1,7 +1,7 @@
 // The results of a round as the instructor sees them without Advanced.
 
 import { describeIncident } from '#shared/describe/incident.ts'
-import { formatClusterResult, formatShareServed, formatVerdict } from '#shared/describe/results.ts'
+import { formatClusterResult, formatListedVerdict, formatShareServed } from '#shared/describe/results.ts'
 import { cueAt } from '#shared/lesson/plans/cues.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
@@ -55,7 +55,7 @@ function renderResult({ result }: ObservedCluster) {
   return (
     <span class={result.safety.causes > 0 ? 'result-safety is-violated' : 'result-safety'}>
       <InvariantStatusIcon state={verdictIconOf(result)} sizePx={16} />
-      {formatVerdict(result)}
+      {formatListedVerdict(result)}
     </span>
   )
 }

@@ -126,7 +126,7 @@ export function RunbookList({ session }: { session: InstructorSession }) {
       <h2 class="frame-label">{texts.plannedCues}</h2>
       <ol>
         {planned.map(({ cue, atMs }) => (
-          <li key={cue.text}>
+          <li key={`${atMs} ${cue.text}`}>
             <time class="mono">{atMs === Infinity ? '…' : formatClock(atMs, 'm:ss')}</time>
             <div>
               <p>{cue.text}</p>

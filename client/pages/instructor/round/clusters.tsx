@@ -1,5 +1,5 @@
 import { groupBy } from '#shared/util/group-by.ts'
-import { formatShareServed, formatVerdict } from '#shared/describe/results.ts'
+import { formatListedVerdict, formatShareServed } from '#shared/describe/results.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { MiniTopology } from '../../../components/index.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
@@ -96,7 +96,7 @@ function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProp
 /** Shows the verdict or, in a safe cluster, what it needs. */
 function ClusterStatus({ cluster, need }: { cluster: ObservedCluster; need: string | null }) {
   const { safety } = cluster.result
-  const verdict = formatVerdict(cluster.result)
+  const verdict = formatListedVerdict(cluster.result)
   if (safety.violations > 0) return <b class="is-violated">{verdict}</b>
   if (need !== null) return <b class="needs-help">{need}</b>
   return safety.isLucky ? <b>{verdict}</b> : <>{verdict}</>

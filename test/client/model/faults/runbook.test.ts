@@ -4,7 +4,7 @@ import { currentCue, plannedCues, questionTimeMs } from '#client/model/faults/ru
 import type { PlayedFaults, Runbook } from '#client/model/faults/runbook.ts'
 import { jitterSteps } from '#shared/chaos/mission-plan.ts'
 import { repeatPerLap } from '#shared/chaos/repeat-plan.ts'
-import { cued, faultBetween, partitionBetween } from '#shared/missions/kit/stages.ts'
+import { adversaryBetween, cued, faultBetween, partitionBetween } from '#shared/missions/kit/stages.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
 
 const END_MS = 2 * LAP_MS
@@ -71,6 +71,11 @@ describe('plannedCues', () => {
 
   test('lists each cue once, in order', () =>
     expect(listed(END_MS)).toEqual(['0 opening', '10 cut', '20 crash', '60 healed']))
+
+  test('names a fault that has no cue', () => {
+    const steps = [adversaryBetween(0, END_MS), faultBetween(5_000, 9_000, 'crash', { nodes: ['A'] })]
+    expect(plannedCues({ cues: {}, steps }, END_MS)).toEqual([{ cue: { text: 'Crash' }, atMs: 5_000 }])
+  })
 
   test('omits what comes after the end', () => expect(listed(20_000)).toEqual(['0 opening', '10 cut']))
 })
