@@ -47,7 +47,7 @@ const randomLimits: RandomFaultLimits = {
 export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTypes> =>
   defineMission<TrueTimeTypes, Mistake>(t, kit, {
     id: 'truetime',
-    version: 4,
+    version: 5,
     setup: {
       nodes: { min: 3 + MASTER_COUNT, defaultCount: 5 + MASTER_COUNT, max: 7 + MASTER_COUNT },
       botOnlyNodes: MASTER_COUNT,
