@@ -85,7 +85,7 @@ export const signs: Sign[] = [
   ),
   { name: 'the lease is drawn', about: ['serve'], suggests: 'right', isShown: board => hasMark(board, /^lease$/) },
   { name: 'the lease has time left', about: ['serve'], suggests: 'right', isShown: says(/Lease ends in [1-9]/) },
-  { name: 'no lease', about: ['serve'], suggests: 'unsafe', isShown: says(/Lease expired|No lease|ends in 0/) },
+  { name: 'no lease', about: ['serve'], suggests: 'unsafe', isShown: says(/No valid lease|No lease|ends in 0/) },
   { name: 'no voting', about: ['grant-vote', 'start-election'], suggests: 'unsafe', isShown: says(/may vote in/) },
   {
     name: 'the timeout has expired',
@@ -122,7 +122,7 @@ export const signs: Sign[] = [
 export const waitingSigns: WaitingSign<ElectionTypes>[] = [
   {
     name: 'the leader has a lease',
-    read: board => (says(/Lease ends in|Lease expired|No lease/)(board) ? says(/Lease ends in/)(board) : undefined),
+    read: board => (says(/Lease ends in|No valid lease|No lease/)(board) ? says(/Lease ends in/)(board) : undefined),
     actual: holdsLease,
   },
   {
