@@ -158,7 +158,7 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
   )
   const right = (
     <>
-      {info?.viewer !== 'student' && (
+      {(info === null ? !isPlayedAlone(round.replayed) : info.viewer !== 'student') && (
         <Button kind={isProjected ? 'light' : 'plain'} onClick={isProjected ? () => projection.stop() : project}>
           {isProjected ? texts.projector.stop : texts.projector.start}
         </Button>

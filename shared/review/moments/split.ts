@@ -61,6 +61,7 @@ function listSplits(mission: Mission, trace: RoundTrace, options: { ignoresAdver
 /**
  * Returns a split at which every node ran. It prefers one that hid an election, then a partition, which the class has
  * discussed, then one that puts every node on a side, and then the longest. Null if the finished round has none.
+ * A split that the adversary made counts only if it hid an election, because other links lose messages in it too.
  */
 export function findSplit(mission: Mission, trace: RoundTrace): Split | null {
   const rankOf = (split: Split): number =>
@@ -72,7 +73,8 @@ export function findSplit(mission: Mission, trace: RoundTrace): Split | null {
   const splits = [true, false]
     .flatMap(ignoresAdversary => listSplits(mission, trace, { ignoresAdversary }))
     .toSorted((a, b) => rankOf(b) - rankOf(a) || b.atMs - b.fromMs - (a.atMs - a.fromMs))
-  return splits.find(({ atMs }) => isEveryNodeRunning(trace, atMs)) ?? null
+  const isClear = ({ isPartition, leader }: Split): boolean => isPartition || leader !== null
+  return splits.filter(isClear).find(({ atMs }) => isEveryNodeRunning(trace, atMs)) ?? null
 }
 
 /** Returns for how long a node had heard nothing from each peer at an instant. Null if it had never heard from it. */

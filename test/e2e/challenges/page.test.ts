@@ -53,7 +53,7 @@ describe.skipIf(isMissing('chromium'))('the page of a challenge', () => {
       page.context().waitForEvent('page'),
       page.getByRole('button', { name: texts.story }).click(),
     ])
-    await replay.getByRole('heading', { name: /chose quorums that can miss each other/ }).waitFor()
+    await replay.getByRole('heading', { name: /used quorums that can miss each other/ }).waitFor()
     await replay.close()
   })
 

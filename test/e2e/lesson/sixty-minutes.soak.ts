@@ -205,7 +205,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await shoot('terms')
     await next('The most common mistakes')
     await next('Homework')
-    await projector.getByText('Any homework will appear').waitFor()
+    await projector.getByText('No homework has been set').waitFor()
     await shoot('home')
 
     await next('End the lesson')

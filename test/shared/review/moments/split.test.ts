@@ -43,6 +43,9 @@ describe('findSplit', () => {
   test('does not call a split that the adversary made a partition', () =>
     expect(splitOf('election', [adversaryBetween(0, 300_000)], 300_000)?.isPartition).toBe(false))
 
+  test('finds none if the adversary only dropped messages', () =>
+    expect(splitOf('heartbeat', [adversaryBetween(0, 300_000)], 300_000)).toBeNull())
+
   test('prefers a partition to a longer split that the adversary made', () => {
     const mission = missions['election']!
     const { trace } = playCardClass(mission, classRound(mission, 'guided', 3)).watcher
