@@ -32,6 +32,7 @@ export function createClassRecord(mission: Mission, title: string, keys?: ClassR
     clusters: [],
     playing: null,
     applied: [],
+    assignedSheets: [],
     ...(keys === undefined ? {} : { keys }),
     setup: setupOfStage(mission, 'guided', mission.setup.nodes.defaultCount),
   }

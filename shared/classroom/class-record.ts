@@ -60,6 +60,8 @@ export interface ClassRecord {
   earlierSeatings?: PackedSeatings
   /** The assigned homework, oldest first. */
   exercises?: readonly Exercise[]
+  /** The `itemKey` of each worksheet that was put on all screens. Absent in a class from before version 3.0. */
+  assignedSheets?: readonly string[]
   /** That of the latest lesson that has ended. Read it with `suggestedHomeworkOf`. */
   suggestedHomework?: HomeworkSuggestion
   /** The homework that lessons of version 1.1 assigned, oldest first. Absent if there are none. */

@@ -179,6 +179,8 @@ export interface ClassWork {
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]
+  /** As in `ClassRecord`. */
+  assignedSheets?: readonly string[] | undefined
   /** The ids of the homework whose last day is over, by the server's clock. Absent if there is none. */
   pastDueIds?: readonly string[]
   /** The homework that lessons of version 1.1 assigned, oldest first. Absent if there are none. */

@@ -51,9 +51,7 @@ function createEntry(work: ClassWork, id: string, when: string, items: [WorkItem
   const mixed = countMixedRoster(work.students)
   const details = [
     when,
-    mixed === null
-      ? texts.submittedOf({ submitted, all: people.length })
-      : texts.submittedAndListed({ submitted, ...mixed }),
+    mixed === null ? texts.submittedOf({ submitted, all: people.length }) : texts.submittedCount({ submitted }),
     ...(ungraded > 0 ? [texts.toGrade({ count: ungraded })] : []),
   ]
   const title = isSheetId(first.name) ? sheetTitle(first.name) : topicHeading(first.name).name

@@ -70,8 +70,15 @@ export function SuggestionTable<Person>({
     const others = people.filter(person => !fitting.has(person)).toSorted((a, b) => compare(labelOf(a), labelOf(b)))
     return [renderGroup(texts.fitting, candidates), renderGroup(texts.others, others)]
   }
+  const describeFit = ({ candidates, fit }: Suggestion<Person>): string => {
+    const [first] = candidates
+    if (first === undefined || fit === null) return texts.noFit
+    return candidates.length > 1
+      ? texts.several({ count: candidates.length })
+      : texts.fits[fit]({ name: labelOf(first) })
+  }
   const renderRow = (suggestion: Suggestion<Person>) => {
-    const { student, candidates, fit, competitors } = suggestion
+    const { student, candidates, competitors } = suggestion
     const person = chosenFor(suggestion)
     const holders = [...new Set(person === undefined ? candidates : [...candidates, person])]
       .flatMap(candidate => holderOf(candidate) ?? [])
@@ -98,17 +105,13 @@ export function SuggestionTable<Person>({
           </select>
         </td>
         <td>
-          {candidates.length > 1
-            ? texts.several({ count: candidates.length })
-            : fit === null
-              ? texts.noFit
-              : texts.fits[fit]}
+          {describeFit(suggestion)}
           {suggestion.signsIn === true && <b>{texts.signsIn}</b>}
           {suggestion.hasOtherId === true && <b>{texts.otherId}</b>}
           {holders.map(({ id, name, isLinkUsed }) => (
             <b key={id}>{isLinkUsed === true ? all.linkUsed({ name }) : all.hasWork({ name })}</b>
           ))}
-          {others.length > 0 && <b>{texts.competitors({ names: others.map(({ name }) => name).join(', ') })}</b>}
+          {others.length > 0 && <b>{texts.competitors({ names: others.map(({ name }) => name) })}</b>}
         </td>
         <td>
           <Button

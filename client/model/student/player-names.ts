@@ -16,19 +16,19 @@ const NAME_LENGTH_MAX = nameLengthMax({ isCompact: false })
 
 /**
  * Returns the short name of each student in a cluster, by node. That is the first word of their name. If a classmate
- * shares it, the initial of the last word follows, after a no-break space so that the board keeps it too. A number
- * follows whole, because its first digit may name somebody else.
+ * shares it, the initial of the last word follows, after a no-break space so that the board keeps it too. A final
+ * number follows that whole: "Ana Ruiz 2" is "Ana R 2", because "Ana 2" may be somebody else.
  */
 export function playerNames(seats: readonly Pick<LobbySeat, 'node' | 'name'>[]): PlayerNames {
   const players = seats.flatMap(({ node, name }) => {
     const [first, ...others] = name.match(/[^ ,]+/g) ?? []
-    return first === undefined ? [] : { node, first: shortenName(first, NAME_LENGTH_MAX), last: others.at(-1) }
+    const number = /^\d{1,4}$/.test(others.at(-1) ?? '') ? others.splice(-1) : []
+    const suffix = [...others.slice(-1).map(last => shortenName(last, 1)), ...number].join('\u00A0')
+    return first === undefined ? [] : { node, first: shortenName(first, NAME_LENGTH_MAX), suffix }
   })
   return Object.fromEntries(
-    players.map(({ node, first, last }) => {
-      if (last === undefined || !players.some(other => other.node !== node && other.first === first))
-        return [node, first]
-      const suffix = /^\d{1,4}$/.test(last) ? last : shortenName(last, 1)
+    players.map(({ node, first, suffix }) => {
+      if (suffix === '' || !players.some(other => other.node !== node && other.first === first)) return [node, first]
       return [node, `${shortenName(first, NAME_LENGTH_MAX - 1 - Array.from(suffix).length)}\u00A0${suffix}`]
     }),
   )

@@ -167,6 +167,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       temporaryHostname: temporaryHostnameOf(record, ports.publicLink),
       pieces,
       exercises,
+      assignedSheets: record.assignedSheets,
       ...(pastDueIds.length > 0 && { pastDueIds }),
       takeHome: record.takeHome,
       suggestedHomework: suggestedHomeworkOf(record),

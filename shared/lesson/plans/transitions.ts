@@ -6,6 +6,7 @@ import { startBriefing, setFaultPlan, configureRound } from '../../classroom/cla
 import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '../../classroom/class-record.ts'
 import { isPracticeRound, roundNumberOf } from '../../classroom/practice.ts'
+import { formatOccasion, itemKey } from '../../wire/work.ts'
 import { openQuestion } from '../../classroom/questions/questions.ts'
 import type {
   CueOrigins,
@@ -70,12 +71,22 @@ const UNKNOWN_ID: ServerError = { code: 'content-not-found' }
 /** Number of summary sentences shown when time is short. */
 const SENTENCE_COUNT_SHORT = 2
 
+/** Records that a worksheet is assigned after the latest round. An older class keeps no such list. */
+function withAssignedSheet(record: ClassRecord, name: string): ClassRecord {
+  const { assignedSheets } = record
+  const key = itemKey({ kind: 'sheet', name, occasion: formatOccasion({ round: roundNumberOf(record, record.round) }) })
+  if (assignedSheets === undefined || assignedSheets.includes(key)) return record
+  return { ...record, assignedSheets: [...assignedSheets, key] }
+}
+
 /** Shows a slide between rounds, and ends any blanking. Null clears it. */
 export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: number): ClassChange {
   const { shown: _before, isProjectorBlank: _blank, ...rest } = record
   if (slide === null) return acceptChange(rest)
   if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
   if (findUnknownId(slide) !== null) return rejectChange(UNKNOWN_ID)
+  if (slide.kind === 'sheet')
+    return acceptChange({ ...withAssignedSheet(rest, slide.sheet), shown: { slide, sinceMs: nowMs } })
   const { playing } = record
   const story = slide.kind === 'result' ? (slide.story ?? playing?.chosenStory) : undefined
   if (slide.kind !== 'result' || story === undefined || playing === null)

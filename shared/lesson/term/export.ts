@@ -11,6 +11,7 @@ import { formatVerdict } from '../../describe/results.ts'
 import type { Cell, Table } from '../../export/workbook.ts'
 import type { GradedMoves } from '../homework/result.ts'
 import { topicHeading } from '../topic-heading.ts'
+import { describeOpenMatch } from './gaps.ts'
 import { fullTitle, homeworkResult, itemTitle, latenessOf, occasionTitle } from './items.ts'
 import { isSeated, summarizeStudent } from './table.ts'
 import type { SeatedParticipation, StudentRow, StudentSummary, TermTableData } from './table.ts'
@@ -42,10 +43,10 @@ const SUMMARY = [
 ] as const satisfies (keyof StudentSummary)[]
 
 /** Says why a total is missing, or what to know about it. */
-function noteOn({ hasOpenMatch, participations }: StudentRow, { ungraded, mixesRules }: StudentSummary): Cell {
-  const excusedCount = participations.filter(({ status }) => status === 'excused').length
+function noteOn(row: StudentRow, { ungraded, mixesRules }: StudentSummary): Cell {
+  const excusedCount = row.participations.filter(({ status }) => status === 'excused').length
   const notes = [
-    hasOpenMatch && t.notes.openMatch,
+    row.hasOpenMatch && describeOpenMatch(row),
     ungraded > 0 && t.notes.ungraded({ count: ungraded }),
     mixesRules && t.notes.mixesRules,
     excusedCount > 0 && t.notes.excusedRounds({ count: excusedCount }),

@@ -15,6 +15,13 @@ const NAMES_MAX = 20
 export const formatNames = (names: readonly string[]): string =>
   names.slice(0, NAMES_MAX).join('; ') + (names.length > NAMES_MAX ? ' …' : '')
 
+/** Says briefly which name keeps the totals of a student with an open match unknown. */
+export function describeOpenMatch({ listKey, fittingNames }: StudentRow): string {
+  const [name, ...others] = fittingNames
+  if (name !== undefined) return texts.notes.mayBe({ name, others: others.length })
+  return listKey === undefined ? texts.notes.openMatch : texts.notes.mayBeAnybody
+}
+
 const KINDS = {
   ungraded: ({ status }) => status === 'ungraded',
   changed: ({ status }) => status === 'changed',

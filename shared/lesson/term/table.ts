@@ -60,6 +60,8 @@ export interface StudentRow {
   isActive: boolean
   /** Whether a part of the student's results may be under another name, which the instructor has yet to confirm. */
   hasOpenMatch: boolean
+  /** The unconfirmed names with work that fit this student. Others may be theirs too, if they have done nothing. */
+  fittingNames: readonly string[]
 }
 
 export interface TermTableData {
@@ -97,7 +99,7 @@ export function buildTermTable(
   const rounds = finished.filter(round => !isUnplayed(round))
   const items = itemsOf(work)
   const resultOf = createResultLookup(work, scale)
-  // A student can hand in any worksheet, and that alone must not raise the others' points possible.
+  // A lesson shows worksheets that an instructor may never grade, and those must not raise the points possible.
   const requiredKeys = new Set(
     [...work.exercises.flatMap(exerciseItemsOf), ...work.pieces.flatMap(({ item, grade }) => (grade ? item : []))].map(
       itemKey,
@@ -116,33 +118,44 @@ export function buildTermTable(
     const isActive =
       results.some(({ piece }) => piece !== null) ||
       participations.some(({ status }) => status === 'played' || status === 'pending' || status === 'unscored')
-    return { id, name, listKey, participations, results, isActive, hasOpenMatch: false }
+    return { id, name, listKey, participations, results, isActive, hasOpenMatch: false, fittingNames: [] }
   })
-  const openIds = findOpenMatches(work.students, new Set(rows.filter(row => row.isActive).map(row => row.id)))
+  const openMatches = findOpenMatches(work.students, new Set(rows.filter(row => row.isActive).map(row => row.id)))
   return {
     rounds,
     items,
-    rows: rows.map(row => (openIds.has(row.id) ? withOpenMatch(row) : row)),
+    rows: rows.map(row => {
+      const fittingNames = openMatches.get(row.id)
+      return fittingNames === undefined ? row : withOpenMatch(row, fittingNames)
+    }),
     itemPointsMax: pointsPossible(scale.points),
   }
 }
 
 /**
- * Returns the ids of the students whose results may be split between records: each active typed name that fits another
- * student, and those whom it fits. One that fits nobody may be anybody on the class list who has done nothing.
+ * Finds the students whose results may be split between records: each active typed name that fits another student, and
+ * those whom it fits. One that fits nobody may be anybody on the class list who has done nothing. Returns the typed
+ * names that fit each of them, by id.
  */
-function findOpenMatches(students: readonly RosterEntry[], activeIds: ReadonlySet<string>): Set<string> {
+function findOpenMatches(students: readonly RosterEntry[], activeIds: ReadonlySet<string>): Map<string, string[]> {
   const suggestions = suggestMerges(students, activeIds).filter(({ student }) => activeIds.has(student.id))
-  const ids = new Set(suggestions.flatMap(({ student, candidates }) => [student, ...candidates].map(({ id }) => id)))
-  if (students.some(student => !isListed(student) && activeIds.has(student.id) && !ids.has(student.id)))
-    for (const student of students) if (isListed(student) && !activeIds.has(student.id)) ids.add(student.id)
-  return ids
+  const open = new Map<string, string[]>(suggestions.map(({ student }) => [student.id, []]))
+  for (const [id, fitting] of groupByEach(suggestions, ({ candidates }) => new Set(candidates.map(other => other.id))))
+    open.set(
+      id,
+      fitting.map(({ student }) => student.name),
+    )
+  if (students.some(student => !isListed(student) && activeIds.has(student.id) && !open.has(student.id)))
+    for (const student of students)
+      if (isListed(student) && !activeIds.has(student.id) && !open.has(student.id)) open.set(student.id, [])
+  return open
 }
 
 /** Withholds the zeros for overdue work, which the student may have handed in under the other name. */
-const withOpenMatch = (row: StudentRow): StudentRow => ({
+const withOpenMatch = (row: StudentRow, fittingNames: readonly string[]): StudentRow => ({
   ...row,
   hasOpenMatch: true,
+  fittingNames,
   results: row.results.map(result => (result.status === 'overdue' ? { ...result, points: null } : result)),
 })
 
@@ -230,7 +243,7 @@ export interface StudentSummary {
   ungraded: number
   /** The sum of all points, to two decimals. Null while a piece is ungraded, or a match is open. */
   points: number | null
-  /** The points for all items that are neither excused nor optional, whether or not they were handed in. */
+  /** The points for all items that are not excused, optional or unassigned, whether or not they were handed in. */
   pointsPossible: number
 }
 
@@ -254,7 +267,9 @@ export function summarizeStudent(
     ungraded,
     points: ungraded > 0 || hasOpenMatch ? null : toTwoDecimals(sum(results.map(({ points }) => points ?? 0))),
     pointsPossible: toTwoDecimals(
-      itemPointsMax * results.filter(({ status, isOptional }) => status !== 'excused' && !isOptional).length,
+      itemPointsMax *
+        results.filter(({ status, isOptional }) => status !== 'excused' && status !== 'unassigned' && !isOptional)
+          .length,
     ),
   }
 }

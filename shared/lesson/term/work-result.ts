@@ -3,7 +3,7 @@
 
 import type { Person } from '../../classroom/confirmed-names.ts'
 import type { GradingScale } from '../../classroom/grading-scale.ts'
-import { formatOccasion, gradingStatusOf, itemKey } from '../../wire/work.ts'
+import { formatOccasion, gradingStatusOf, itemKey, parseOccasion } from '../../wire/work.ts'
 import type { ClassWork, GradeLevel, Submission, SubmittedPiece, WorkItem } from '../../wire/work.ts'
 import { storedResultOf } from '../homework/result.ts'
 import { gradeLevelOf } from './homework-levels.ts'
@@ -11,15 +11,16 @@ import { gradeLevelOf } from './homework-levels.ts'
 /**
  * `changed`: an instructor graded another submission than the latest, and that grade counts. `missing`: nothing is
  * handed in, and no last day has passed. Worksheets that are done in class have none, so they are never `overdue`.
+ * `unassigned`: nothing is handed in, and the instructor never asked for it.
  */
-type WorkStatus = 'graded' | 'changed' | 'ungraded' | 'missing' | 'overdue' | 'excused'
+type WorkStatus = 'graded' | 'changed' | 'ungraded' | 'missing' | 'overdue' | 'excused' | 'unassigned'
 
 export interface WorkResult {
   item: WorkItem
   status: WorkStatus
   /** Null if nothing was handed in. Its `grade` is only ever an instructor's. */
   piece: SubmittedPiece | null
-  /** Set on a missing worksheet that was not set as homework, and that the instructor has graded for nobody. */
+  /** Set on a missing worksheet of a lesson, while the instructor has graded it for nobody. */
   isOptional?: true
   /** The grade that counts, if any. */
   level: GradeLevel | null
@@ -54,9 +55,18 @@ function findNewerSubmission(piece: SubmittedPiece, pieces: readonly SubmittedPi
   return gradingStatusOf(piece) === 'changed' ? piece.submission : undefined
 }
 
+/**
+ * Tests whether the instructor assigned an item, because a student can hand in any worksheet. In a class from before
+ * version 3.0, which has no record of that, every item may have been assigned.
+ */
+export function isAssigned({ assignedSheets }: Pick<ClassWork, 'assignedSheets'>, item: WorkItem): boolean {
+  const when = parseOccasion(item.occasion)
+  return assignedSheets === undefined || (when !== null && 'homework' in when) || assignedSheets.includes(itemKey(item))
+}
+
 /** Returns a function that gives a person's result for an item. */
 export function createResultLookup(
-  { pieces, pastDueIds = [] }: ClassWork,
+  { pieces, pastDueIds = [], assignedSheets }: ClassWork,
   { points, thresholds, isOverdueZero = false }: GradingScale,
 ): (person: Person, item: WorkItem) => WorkResult {
   const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
@@ -67,6 +77,7 @@ export function createResultLookup(
     const piece = chooseCountedPiece(own, person)
     const withoutGrade = { item, piece, level: null, points: null }
     if (excused.includes(itemKey(item))) return { ...withoutGrade, status: 'excused' }
+    if (piece === null && !isAssigned({ assignedSheets }, item)) return { ...withoutGrade, status: 'unassigned' }
     if (piece === null)
       return pastDue.has(item.occasion)
         ? { ...withoutGrade, status: 'overdue', points: isOverdueZero ? 0 : null }

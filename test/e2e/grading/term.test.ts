@@ -21,6 +21,15 @@ describe.skipIf(isMissing('chromium'))('the term table in a browser', () => {
     expect([printed, pdf.split(/\/Type\s*\/Page\b(?!s)/).length - 1]).toEqual([3 + 3 + 30, 5])
   })
 
+  test('opens the file chooser for the list of a gradebook', async () => {
+    const page = await openTerm(3)
+    // Playwright takes a moment before it intercepts the chooser.
+    const chooser = page.waitForEvent('filechooser', { timeout: 20_000 })
+    await page.getByRole('button', { name: texts.gradebook.title }).click()
+    await page.getByText(texts.gradebook.choose).click()
+    expect((await chooser).isMultiple()).toBe(false)
+  })
+
   test("keeps a dialog open although the previous one's `close` event comes late", async () => {
     const page = await openTerm(3)
     await page.getByRole('button', { name: texts.points.title, exact: true }).click()

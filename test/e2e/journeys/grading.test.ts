@@ -26,7 +26,7 @@ describe.skipIf(isMissing('headless'))('the grading page', () => {
       await page.getByText(shows).waitFor()
     }
     await page.getByText('The first text').waitFor()
-    await page.getByText(texts.sheets.missing({ count: 1 })).waitFor()
+    await page.getByText(texts.sheets.unassigned).waitFor()
     await press('2', 'The second text')
     await press('ArrowLeft', 'The first text')
     await page.keyboard.press('l')
@@ -37,7 +37,7 @@ describe.skipIf(isMissing('headless'))('the grading page', () => {
     await submit(2, 'The third text')
     // The page polls at once when it becomes visible.
     await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
-    await page.getByText(texts.sheets.submittedOf({ count: 3, of: 3 })).waitFor()
+    await page.getByText(texts.sheets.submitted({ count: 3 })).waitFor()
     // The displayed version is no longer the submitted one, so the key does nothing.
     await press('1', 'The second text')
     await page.getByRole('button', { name: texts.sheets.readNew }).click()

@@ -74,7 +74,7 @@ describe('the class list', () => {
     expect(await tab.findControl('combobox', /Ana García/)).toHaveProperty('value', '')
 
     await tab.goto(`/grades?class=${code}#${secret}`)
-    await tab.waitForText(gradeText.sheets.submittedAndListed({ count: 4, listed: 3 }))
+    await tab.waitForText(gradeText.sheets.submitted({ count: 4 }))
     for (const [name, key] of Object.entries({ 'Yu Wang': '4', 'Ana García': '1', 'Ana Garcia': '3', 'Bo Ek': '2' })) {
       await tab.user.click(await tab.find('.marking-list button', name))
       await tab.waitForText(`The text of ${name}`)

@@ -129,6 +129,8 @@ describe("the term table after a mission's version is raised", () => {
 
 test('the list of worksheets is in alphabetical order, and marks who is excused', async () => {
   const { code, secret: key } = await openClassAt(site.url)
+  const instructor = await joinAt(site.url, code, { role: 'instructor', secret: key })
+  await expectOk(instructor.command({ kind: 'show', slide: { kind: 'sheet', sheet: ITEM.name, minutes: 5 } }))
   routeFetchTo(() => site.url)
   await unwrap(
     addToClassList(
@@ -185,11 +187,11 @@ describe('the term table', () => {
     const tab = await openGradedTerm()
     await expectRows(tab, [
       [ONE, '100', '80 of 100', `80 (${termText.levels.target})`, '100'],
-      [NONE, '–', '0 of 100', '–', termText.parts.absent],
+      [NONE, '–', '0 of 0', '–', termText.parts.absent],
       [ONE, '0', termText.notes.ungraded({ count: 1 }), texts.toGrade, '0'],
     ])
     await tab.find('.term tbody th', `Student 2 ${studentText.unverified}`)
-    const heading = await tab.findControl('button', termText.after({ round: 0 }))
+    const heading = await tab.findControl('button', texts.unassigned)
     heading.focus()
     await tab.press('{ArrowDown}{Enter}')
     await tab.click('link', gradeText.work.open.sheet)

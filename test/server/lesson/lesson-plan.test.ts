@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { conceptsLecture, firstLesson } from '#shared/lesson/plans/presets.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
 import type { PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { createTestClass, expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
@@ -75,5 +76,7 @@ test('a practice round is in no list of rounds, and the round after it is round 
   })
   await expectOk(instructor.command({ kind: 'show', slide: { kind: 'sheet', sheet: 'explain', minutes: 5 } }))
   expect((await fetchAsInstructor<ProjectorView>(`/api/projector/${opened.code}`)).activeSlide?.submissionCount).toBe(1)
+  const { assignedSheets } = await fetchAsInstructor<ClassWork>(`/api/classes/${opened.code}/work`)
+  expect(assignedSheets).toContain('sheet.explain.r1')
   await server.stop()
 })

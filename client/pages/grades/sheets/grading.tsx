@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { hasRecordIn, toPeople } from '#shared/classroom/confirmed-names.ts'
 import { latenessAt } from '#shared/lesson/homework/result.ts'
+import { isAssigned } from '#shared/lesson/term/work-result.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import { GRADE_LEVELS, gradingStatusOf, itemKey } from '#shared/wire/work.ts'
 import type { GradeLevel, GradeRequest, SubmittedPiece, ClassWork, WorkItem } from '#shared/wire/work.ts'
@@ -155,6 +156,7 @@ export function GradingView({ access, work, pile, outbox, saveGrade }: GradingPr
       item={pile.item}
       pieces={submissions}
       students={students}
+      isAssigned={isAssigned(work, pile.item)}
       openStudent={piece?.student ?? null}
       onOpen={open}
     />
@@ -253,6 +255,8 @@ interface SubmissionListProps {
   item: WorkItem
   pieces: readonly SubmittedPiece[]
   students: ClassWork['students']
+  /** False for a worksheet that students chose themselves, which nobody else owes. */
+  isAssigned: boolean
   /** Id of the student whose worksheet is shown. */
   openStudent: string | null
   onOpen: (piece: SubmittedPiece) => void
@@ -262,13 +266,13 @@ interface SubmissionListProps {
  * Lists the students who have submitted, with their grades, and those who have not. The list is a single tab stop;
  * arrow keys move between worksheets.
  */
-function SubmissionList({ item, pieces, students, openStudent, onOpen }: SubmissionListProps) {
+function SubmissionList({ item, pieces, students, openStudent, onOpen, ...props }: SubmissionListProps) {
   const list = useRef<HTMLElement>(null)
   const names = new Map(students.map(({ id, name }) => [id, name]))
   const submitters = new Set(pieces.map(({ student }) => student))
   const people = toPeople(students)
-  const missing = people.filter(person => !hasRecordIn(person, submitters))
-  const count = people.length - missing.length
+  const count = people.filter(person => hasRecordIn(person, submitters)).length
+  const missing = props.isAssigned ? people.filter(person => !hasRecordIn(person, submitters)) : []
   const mixed = countMixedRoster(students)
   useEffect(() => {
     list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' })
@@ -276,9 +280,9 @@ function SubmissionList({ item, pieces, students, openStudent, onOpen }: Submiss
   return (
     <nav class="marking-list" ref={list} aria-label={all.sheets.students}>
       <h2>
-        {mixed === null
+        {mixed === null && props.isAssigned
           ? texts.submittedOf({ count, of: people.length })
-          : texts.submittedAndListed({ count, ...mixed })}
+          : texts.submitted({ count })}
       </h2>
       <ul>
         {pieces.map(piece => (
@@ -295,6 +299,7 @@ function SubmissionList({ item, pieces, students, openStudent, onOpen }: Submiss
           </li>
         ))}
       </ul>
+      {!props.isAssigned && <small>{texts.unassigned}</small>}
       {missing.length > 0 && (
         <h2>{(mixed === null ? texts.missing : texts.missingNames)({ count: missing.length })}</h2>
       )}

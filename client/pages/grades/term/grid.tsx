@@ -2,6 +2,7 @@ import { isOfEarlierRule } from '#shared/sim/model/results.ts'
 import type { ComponentChildren } from 'preact'
 import { scoreOfAnswers } from '#shared/analysis/student-score.ts'
 import { formatClusterResult, formatScoredMoves } from '#shared/describe/results.ts'
+import { describeOpenMatch } from '#shared/lesson/term/gaps.ts'
 import { itemTitle, occasionTitle } from '#shared/lesson/term/items.ts'
 import { isMissed, isSeated, summarizeStudent } from '#shared/lesson/term/table.ts'
 import type {
@@ -11,6 +12,7 @@ import type {
   StudentSummary,
   TermTableData,
 } from '#shared/lesson/term/table.ts'
+import { isAssigned } from '#shared/lesson/term/work-result.ts'
 import type { WorkResult } from '#shared/lesson/term/work-result.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { itemKey } from '#shared/wire/work.ts'
@@ -83,7 +85,7 @@ export function summaryColumns(term: TermTableData): TermColumn[] {
   const attendance = column(
     'attendance',
     count => texts.of({ count, all: term.rounds.length }),
-    row => (isPending(row) ? pending() : quiet(termText.notes.openMatch)),
+    row => (isPending(row) ? pending() : quiet(describeOpenMatch(row))),
   )
   const ofRounds = [
     { ...attendance, subtitle: texts.roundsPlayed },
@@ -98,7 +100,7 @@ export function summaryColumns(term: TermTableData): TermColumn[] {
       'points',
       (points, { pointsPossible }) => texts.of({ count: formatNumber(points), all: formatNumber(pointsPossible) }),
       (row, { ungraded }) =>
-        quiet(row.hasOpenMatch ? termText.notes.openMatch : termText.notes.ungraded({ count: ungraded })),
+        quiet(row.hasOpenMatch ? describeOpenMatch(row) : termText.notes.ungraded({ count: ungraded })),
     ),
   ]
   return [...(term.rounds.length > 0 ? ofRounds : []), ...(term.items.length > 0 ? ofWork : [])]
@@ -106,7 +108,7 @@ export function summaryColumns(term: TermTableData): TermColumn[] {
 
 /** Shows the points, as an export has them, with the grade or the reason why there is none. */
 function renderResult({ item, status, piece, level, points, newerPoints }: WorkResult): ComponentChildren {
-  if (status === 'missing') return symbolWithLabel('–', termText.statuses.missing)
+  if (status === 'missing' || status === 'unassigned') return symbolWithLabel('–', termText.statuses[status])
   if (status === 'ungraded') return <i>{texts.toGrade}</i>
   if (points === null) return quiet(termText.statuses[status])
   const notes = [
@@ -130,7 +132,7 @@ export const workColumns = (
   items.map((item, index) => ({
     key: itemKey(item),
     kind: 'work',
-    title: occasionTitle(item, work.exercises),
+    title: isAssigned(work, item) ? occasionTitle(item, work.exercises) : texts.unassigned,
     subtitle: itemTitle(item),
     value: ({ results }) => results[index]?.points ?? (results[index]?.status === 'ungraded' ? -1 : null),
     cell(row) {
@@ -173,10 +175,10 @@ const formatTooltip = ({ cluster, node, stage, moves, result }: SeatedParticipat
     texts.openReplay,
   ].join('\n')
 
-/** Shows why a student did not attend a round, after the score if they have one. */
+/** Shows why a student did not attend a round, after the score if they had a seat. */
 function renderAbsence(part: Participation): ComponentChildren {
   const reason = termText.parts[part.status]
-  return isSeated(part) && part.score !== null ? withNote(part.score, reason) : quiet(reason)
+  return isSeated(part) && part.status === 'idle' ? withNote(part.score ?? quiet(texts.noScore), reason) : quiet(reason)
 }
 
 /** Returns a column for each class round. A cell links to the replay, or calls `onOpen` for a missed round. */

@@ -2,6 +2,7 @@ import { isOfEarlierRule } from '#shared/sim/model/results.ts'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { buildTermTable, isSeated, sortedBy } from '#shared/lesson/term/table.ts'
 import type { StudentRow } from '#shared/lesson/term/table.ts'
+import { isAssigned } from '#shared/lesson/term/work-result.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, SegmentedControl } from '../../../components/index.ts'
@@ -158,7 +159,11 @@ function TermTable({ rounds, staleText, ...props }: TermTabProps & { rounds: rea
   const hasEarlierScores = rows.some(({ participations }) =>
     participations.some(part => isSeated(part) && part.score !== null && isOfEarlierRule(part.moves)),
   )
-  const notes = [term.rounds.length > 0 && texts.explained.rounds, hasEarlierScores && texts.explained.earlierRule]
+  const notes = [
+    term.rounds.length > 0 && texts.explained.rounds,
+    hasEarlierScores && texts.explained.earlierRule,
+    term.items.some(item => !isAssigned(work, item)) && texts.explained.unassigned,
+  ]
   const note = notes.filter(text => text !== false).join(' ')
   const metrics = metricsOf(term.rounds)
   const progress = { done: metrics.filter(item => item !== undefined).length, all: metrics.length }

@@ -22,6 +22,14 @@ describe('playerNames', () => {
     })
   })
 
+  test("does not shorten a numbered name to a classmate's", () => {
+    expect(namesOf('Ana Ruiz 2', 'Ana 2', 'Ana Ruiz')).toEqual({
+      A: 'Ana\u00A0R\u00A02',
+      B: 'Ana\u00A02',
+      C: 'Ana\u00A0R',
+    })
+  })
+
   test('keeps the whole number that tells two classmates apart', () => {
     expect(namesOf('Student 1', 'Student 12')).toEqual({ A: 'Student\u00A01', B: 'Student\u00A012' })
   })

@@ -62,6 +62,17 @@ describe('work that was not handed in', () => {
   })
 })
 
+test.each([
+  ['counts only for its author if it was not assigned', [], [20, 10], 1],
+  ['counts for everybody if it was assigned', [itemKey(sheet)], [20, 20], 2],
+  ['counts for everybody in a class without a record of that', undefined, [20, 20], 2],
+])('a graded worksheet %s', (_, assignedSheets, possible, missingCount) => {
+  const term = termWith({ assignedSheets })
+  const totals = term.rows.map(row => summarizeStudent(row, term))
+  expect(totals).toMatchObject([17.5, 0].map((points, index) => ({ points, pointsPossible: possible[index] })))
+  expect(describeGaps(term.rows, exercises).flatMap(({ lines }) => lines)).toHaveLength(missingCount)
+})
+
 describe('an excuse', () => {
   const term = termWith(excusedZoe, piece('zoe', homework, 'excellent'))
 
@@ -90,12 +101,13 @@ describe('an unconfirmed name', () => {
   const withTyped = (name: string, ...pieces: ClassWork['pieces']) =>
     termWith({ ...AS_ZERO, students: [jose, zoe, { id: 'typed', name }] }, ...pieces)
 
-  test.each(['Zoë Müller 2', 'Calm Badger'])('such as %s, with work, leaves no number for whoever it may be', name => {
+  test.each([
+    ['Zoë Müller 2', 'may be “Zoë Müller 2”'],
+    ['Calm Badger', 'may be any unverified name'],
+  ])('such as %s, with work, leaves no number for whoever it may be', (name, note) => {
     const term = withTyped(name, piece('typed', homework, null))
     expect(gradebookFor('moodle', term, 'Attendance')).toMatch(/^[^\n]+\nJosé[^\n]+\n$/)
-    expect(termTables(term, exercises).students.rows[2]?.join()).toBe(
-      'Zoë Müller,,,0,,20,name to confirm,,,verified,008',
-    )
+    expect(termTables(term, exercises).students.rows[2]?.join()).toBe(`Zoë Müller,,,0,,20,${note},,,verified,008`)
   })
 
   test('without work withholds nothing', () => {
