@@ -44,7 +44,9 @@ describe('a graded term of version 2.0.1', () => {
     expect(
       rows.map(([, , total = '', round = '', sheet = '', score = '']) => ({
         totalPoints: Number.parseFloat(total),
-        levels: [round, sheet].map(text => Object.keys(levelNames).find(id => text.endsWith(levelNames[id]!)) ?? null),
+        levels: [round, sheet].map(
+          text => Object.keys(levelNames).find(id => text.endsWith(`(${levelNames[id]})`)) ?? null,
+        ),
         roundScore: /^\d+%/.test(score) ? Number.parseInt(score) : null,
       })),
     ).toEqual(
