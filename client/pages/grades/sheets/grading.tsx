@@ -299,7 +299,7 @@ function SubmissionList({ item, pieces, students, openStudent, onOpen, ...props 
           </li>
         ))}
       </ul>
-      {!props.isAssigned && <small>{texts.unassigned}</small>}
+      {!props.isAssigned && <p class="marking-missing quiet">{texts.unassigned}</p>}
       {missing.length > 0 && (
         <h2>{(mixed === null ? texts.missing : texts.missingNames)({ count: missing.length })}</h2>
       )}
