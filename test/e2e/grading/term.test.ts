@@ -23,10 +23,9 @@ describe.skipIf(isMissing('chromium'))('the term table in a browser', () => {
 
   test('opens the file chooser for the list of a gradebook', async () => {
     const page = await openTerm(3)
-    // Playwright takes a moment before it intercepts the chooser.
-    const chooser = page.waitForEvent('filechooser', { timeout: 20_000 })
+    const chooser = page.waitForEvent('filechooser')
     await page.getByRole('button', { name: texts.gradebook.title }).click()
-    await page.getByText(texts.gradebook.choose).click()
+    await page.locator('label', { hasText: texts.gradebook.choose }).click()
     expect((await chooser).isMultiple()).toBe(false)
   })
 
