@@ -44,7 +44,7 @@ describe('findSplit', () => {
     expect(splitOf('election', [adversaryBetween(0, 300_000)], 300_000)?.isPartition).toBe(false))
 
   test('finds none if the adversary only dropped messages', () =>
-    expect(splitOf('heartbeat', [adversaryBetween(0, 300_000)], 300_000)).toBeNull())
+    expect(splitOf('quorum-store', [adversaryBetween(0, 30_000)], 30_000)).toBeNull())
 
   test('prefers a partition to a longer split that the adversary made', () => {
     const mission = missions['election']!
