@@ -223,7 +223,7 @@ describe('a battle', () => {
     const { selfAt, act } = startWith('B', 5, ['B'])
     act('B', 1_000, { kind: 'betray', plan: planOf(['attack', 'retreat', 'retreat', 'retreat']) })
     expect(textsOf(boardOf(selfAt('A', 1_000))).join()).not.toContain('traitor')
-    expect(statusOf(selfAt('A', 38_000))).toMatch(/^Battle 1: your army retreats\..*prove that B lied/)
+    expect(statusOf(selfAt('A', 38_000))).toMatch(/^Battle 1: your army retreats\..*prove that B is the traitor/)
     expect(statusOf(selfAt('C', 38_000))).toContain(texts.play.status.unproven)
     expect(statusOf(selfAt('B', 38_000))).toContain(texts.play.status.outvoted)
     expect(textsOf(boardOf(selfAt('B', 38_000)))).not.toContain(texts.play.board.winningMove)
