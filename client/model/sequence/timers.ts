@@ -25,11 +25,11 @@ type Obstacles = Pick<LabelSpace, 'taken' | 'lines'>
 /** Returns the longest description that fits, as near to the end of the run as it can be without hiding a line. */
 function placeText(label: string, run: TimerRun, box: Bounds, space: Obstacles): TextBox | null {
   const [fromMs, elapsedMs] = run.elapsedMs
-  const values = { label, fromMs, elapsedMs, limitMs: run.limitMs }
+  const values = { label, fromMs, elapsedMs, lengthMs: elapsedMs - fromMs, limitMs: run.limitMs }
   // The line of a run that was renewed, or whose clock jumped, is shorter than the time that has been counted.
   const candidates =
     fromMs > 0
-      ? [texts.timer.part(values), label]
+      ? [texts.timer[hasExpired(run) ? 'lastPart' : 'part'](values), label]
       : hasExpired(run)
         ? [texts.timer.expired(values), label, formatSecondsWithUnit(run.limitMs, 'whole')]
         : [texts.timer.stopped(values), label]

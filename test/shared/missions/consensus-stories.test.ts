@@ -161,7 +161,7 @@ describe('replicated-log', () => {
           "Node A led term 4, and nodes B and C had acknowledged its entry 2. Counting the leader, that is 3 of 5 nodes.",
           "Node A, in term 4, committed entry 2 of term 2 just because a majority had it.",
           "Node E became the leader of term 5 without A’s entry 2.",
-          "Unsafe commit: node A committed entry 2 of term 2, but at least B, D and E lacked it on disk.",
+          "Unsafe commit: node A committed entry 2 of term 2, but afterwards at least B, D and E lacked it on disk.",
           "Had node A first replicated an entry of its own term, entry 2 would have stayed uncommitted for now, so losing it would harm no client.",
         ]
       `)
@@ -188,7 +188,7 @@ describe('replicated-log', () => {
       [
         "Node B led term 1, and no follower had acknowledged its entry 3. Counting the leader, that is 1 of 5 nodes.",
         "Node B committed entry 3, although it knew of only 1 of the 3 replicas that it needed.",
-        "Client 7 complained: “Node B confirmed v = 62, but a majority (3 nodes) lacks it.”",
+        "Client 7 complained: “Node B confirmed v = 62, but now a majority lacks it.”",
         "Had node B waited for a majority, entry 3 would have been committed later, on the disks of B, C and D.",
       ]
     `)

@@ -36,23 +36,31 @@ function drawTruth({ self, truth, context, t }: Review, item: Item): Board {
   )
 }
 
+/** Returns whether a client had removed a tag at any replica. */
+const wasRemoved = (review: Review, { item, tag }: OwnAdd): boolean =>
+  statesOf(review, item).some(({ observedByRemoves }) => covers(observedByRemoves, tag))
+
 /** Counts the replicas that held a tag. A tag that was not removed may still have been replaced by a later add. */
 function tagTruth(review: Review, { item, tag }: OwnAdd): DebriefPanel {
   const states = statesOf(review, item)
   const count = states.filter(({ tags }) => includesTag(tags, tag)).length
-  const isRemoved = states.some(({ observedByRemoves }) => covers(observedByRemoves, tag))
   const isReplaced = states.some(({ tags, seen }) => covers(seen, tag) && !includesTag(tags, tag))
-  const fate = isRemoved ? 'removed' : isReplaced ? 'other' : 'live'
+  const fate = wasRemoved(review, { item, tag }) ? 'removed' : isReplaced ? 'other' : 'live'
   return {
     board: drawTruth(review, item),
     caption: review.t.debrief.heldBy[fate]({ tag: tagName(tag), count, total: states.length }),
   }
 }
 
-/** Adds why the sender's true replica differs from its message, if it has gained or lost the tag since. */
+/**
+ * Says if the tag had a remove that neither merged state showed. Adds why the sender's true replica differs from its
+ * message, if it has gained or lost the tag since.
+ */
 function mergeTruth(review: Review, { from, state }: ReceivedState, question: Question): DebriefPanel {
   const { item, tag } = question
   const panel = tagTruth(review, question)
+  if (!question.isSeen && wasRemoved(review, question))
+    panel.caption = review.t.debrief.removedElsewhere({ tag: tagName(tag) })
   const isHeld = review.truth.nodes.some(
     ({ self }) => self.id === from && includesTag(stateOf(self.disk, item).tags, tag),
   )

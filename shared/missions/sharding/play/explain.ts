@@ -13,6 +13,7 @@ import type { MessageOf } from '../../kit/protocol.ts'
 import {
   hasNewEpoch,
   hasSingleShard,
+  hotShardId,
   isOverloaded,
   judgeMove,
   plannedMove,
@@ -116,13 +117,16 @@ function explainOutgoing(decision: Decision, shardId: ShardId, epoch: number, to
   }
 }
 
-/** Returns the advice on moving a shard. A sound move of the student's own is shown as it was made. */
+/**
+ * Returns the advice on moving a shard. A sound move of the student's own is shown as it was made, unless its shard was
+ * hot: the judge allows that in one case, but the card's rule does not advise it.
+ */
 function adviseOnLoad({ self, action, mistake }: Decision, t: DebriefText): Pick<Account, 'advice' | 'advised'> {
   const known = knownPicture(self)
   const kept = highlighted(known, { label: t.labels.kept })
   if (hasSingleShard(self)) return { advice: t.advice.keepOnlyShard, advised: kept }
   const isMove = action !== 'nothing' && action.kind === 'move-shard'
-  const move = isMove && mistake === null ? action : plannedMove(self)
+  const move = isMove && mistake === null && Number(action.shardId) !== hotShardId(self) ? action : plannedMove(self)
   const isDue = self.disk.shards.length > 0 && (isMove || shouldMoveShard(self))
   if (!isDue || self.disk.outgoingMove !== null || judgeMove(self, move) !== null || (mistake === null && !isMove))
     return { advice: t.advice.keepShards, advised: kept }
@@ -151,10 +155,11 @@ function explainRebalancing(decision: Decision, t: DebriefText): Account {
       ifSound: t.consequence.stayedAvailable,
       ...revealPeer(decision, plannedMove(self).to, t),
     }
+  const shard = Number(action.shardId)
   return {
     ...common,
-    decision: t.decision.moved({ shard: Number(action.shardId), peer: action.to }),
-    ifSound: t.consequence.moved({ peer: action.to }),
+    decision: t.decision.moved({ shard, peer: action.to }),
+    ifSound: t.consequence[shard === hotShardId(self) ? 'movedHot' : 'moved']({ peer: action.to }),
     ...revealPeer(decision, action.to, t),
   }
 }

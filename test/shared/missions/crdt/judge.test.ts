@@ -6,6 +6,7 @@ import { initialDisk, stateOf } from '#shared/missions/crdt/state.ts'
 import type { Action, CrdtTypes, Item } from '#shared/missions/crdt/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
+import { sampleMoments } from '../play-samples.ts'
 
 const mission = missions['crdt']!
 const DISK = initialDisk(['A', 'B', 'C', 'D', 'E'])
@@ -58,4 +59,20 @@ describe('judge', () => {
   ] as const)('finds the wasteful mistake %s', (code, steps, action) => {
     expect(judge(steps, action)).toMatchObject({ code, severity: 'wasteful' })
   })
+})
+
+test('the debrief of a wrong Drop says that a remove at a third replica was not part of the merge', () => {
+  const { self } = runScript(mission, createScriptedNode(mission), [eggsAdded])
+  const action = { ...onC2, verdict: 'drop' } as const
+  const added = add(EGGS, nextTag(EGGS, 'C'), 50_000)
+  const eggs: { [node: string]: ItemState } = { C: added, D: remove(added, 51_000) }
+  const sampled = sampleMoments(mission, 1, 5, 'L2').moments[0]!.truth
+  const nodes = sampled.nodes.map(node => ({
+    ...node,
+    self: { ...node.self, disk: { items: { ...DISK.items, eggs: eggs[node.self.id] ?? EGGS } } },
+  }))
+  const decision = { self, situation: null, action, mistake: judge([eggsAdded], action), violation: null }
+  const { consequence, truth } = mission.play.explain({ ...decision, truth: { ...sampled, nodes } }, {})
+  expect(consequence).toBe('The merge showed no remove of C2, but you deleted it.')
+  expect(truth.caption).toBe('A client had removed C2 elsewhere. **Only a later merge** could show that.')
 })

@@ -100,6 +100,18 @@ describe('a hot shard', () => {
     expect(allowedOptions(withEmptyPeer.self, 'rebalance')).toEqual(['move-hottest', 'move-coldest'])
   })
 
+  test('is not what the debrief advises to move, even where that was allowed', () => {
+    const map = { owners: [...'AAAABBBCDD'], epochs: [1, 1, 1, 1, 1, 1, 1, 1, 1, 2] }
+    const message = { kind: 'shard-map', map, isOverloaded: false }
+    const { self } = runScript(sharding, overloaded(), [{ from: 'D', message }])
+    const action = { kind: 'move-shard', shardId: '1', to: 'E' }
+    const truth = groundTruthOf(startCluster().sim)
+    const decision = { self, situation: null, action, mistake: null, violation: null, truth }
+    const { consequence, advice } = play.explain(decision, {})
+    expect(consequence).toBe(texts.play.debrief.consequence.movedHot({ peer: 'E' }))
+    expect(advice.caption).toMatch(/Move shard [^1] to E/)
+  })
+
   test('sheds no load to a peer that has reported an overload', () => {
     const node = overloaded()
     const { map } = (node.self as ShardingSelf).disk

@@ -116,7 +116,7 @@ const EARLIER_STATEMENTS: readonly (readonly [RegExp, (diagram: SequenceDiagram,
 ]
 
 /** Sentences about a value that too few nodes had when it was confirmed, and the labels of the arrows that carry it. */
-const TOO_FEW = /replicas had persisted it|lacked it on disk|nodes\) lacks it/
+const TOO_FEW = /replicas had persisted it|lacked it on disk|majority lacks it/
 const CARRIER = /^(store|AppendEntries) /
 
 /** Returns whether a step shows or says what became of a message after it had reached its node. */
