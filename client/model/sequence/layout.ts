@@ -289,7 +289,11 @@ function placeTicks(diagram: SequenceDiagram, axis: TimeAxis, axisY: number): Te
   const { marks, faults, requests } = diagram
   const ticks: TextBox[] = []
   const starts = [...faults, ...requests].map(({ fromMs }) => ({ atMs: fromMs }))
-  for (const { atMs } of [...marks, ...starts, ...axis]) {
+  // At a later event, a tick would make the earlier ones of its second seem to precede that second.
+  const firsts = [...groupBy(axis, ({ atMs }) => formatInstant(diagram, atMs)).values()].flatMap(points =>
+    points.slice(0, 1),
+  )
+  for (const { atMs } of [...marks, ...starts, ...firsts]) {
     const text = formatInstant(diagram, atMs)
     const box = boxAround([xAt(axis, atMs), axisY + 14], textWidth(text, SMALL_FONT), SMALL_FONT)
     if (box.right > xAt(axis, Infinity) + RIGHT_MARGIN) continue
@@ -310,7 +314,8 @@ const placeEvenTicks = ({ toMs }: SequenceDiagram, axis: TimeAxis, axisY: number
 
 const placeBreaks = (axis: TimeAxis, axisY: number): TextBox[] =>
   findCompressed(axis).map(({ fromMs, toMs, width }) => {
-    const duration = formatSecondsWithUnit(toMs - fromMs, 'whole')
+    // The ticks on either side are rounded down.
+    const duration = formatSecondsWithUnit(1_000 * (Math.floor(toMs / 1_000) - Math.floor(fromMs / 1_000)), 'whole')
     const text = paddedWidth(duration, SMALL_FONT) + 8 <= width ? duration : ''
     const boxWidth = text === '' ? 4 : paddedWidth(text, SMALL_FONT)
     return { text, box: boxAround([xAt(axis, fromMs) + width / 2, axisY], boxWidth, SMALL_FONT) }

@@ -76,7 +76,7 @@ export async function playFullRound(
   await expectOk(instructor.command({ kind: 'end' }))
   await clock.advance(100)
   await expectDebrief(browser)
-  await expectText('.debrief-cluster', /Safety/)
+  await expectText('.debrief-cluster', /cluster served/)
 
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
   await browser.goto(`${url}/replay/${id}`)

@@ -165,7 +165,7 @@ describe('describeFaultEffect', () => {
   test('gives the counts, and says that the protocol withstood a fault that no harm followed', () => {
     expect(describeWith({})).toEqual({
       counts: '7 messages dropped. 3 of 4 requests served during the fault. 2 clients left waiting.',
-      outcome: { kind: 'withstood', text: 'The protocol withstood it: no violation.' },
+      outcome: { kind: 'withstood', text: 'The protocol withstood this fault.' },
     })
   })
 

@@ -161,7 +161,9 @@ export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
   if (isLeader(self)) {
     const count = self.requests.length
     const awaits = count > 0 ? awaitMajority(self, supportersOf(self)) : undefined
-    return { facts: t.leader({ term }), note: t.awaitsAcks({ count }), awaits }
+    const rival = memory.leader?.term === term && memory.leader.id !== self.id ? memory.leader.id : null
+    const facts = rival === null ? t.leader({ term }) : t.rival({ term, node: rival })
+    return { facts, note: t.awaitsAcks({ count }), awaits }
   }
   if (isCandidate(self))
     return {
