@@ -85,6 +85,7 @@ export const challenge: ChallengeDefinition<CapTypes, 'priceLimit'> = {
           describeMarked: texts.misledBuyers,
           metric: 1,
           riskySide: 'above',
+          isShadeInCaption: true,
           samples: buyers.map(buyer => ({ value: buyer.price, isMarked: isMisled(buyer) })),
         },
         {

@@ -52,6 +52,8 @@ export interface EvidenceRow<Id extends string = string> {
   metric?: 0 | 1
   /** The side of the slider's value, or else of `limit`, on which a sample is at risk. The page shades it. */
   riskySide?: 'below' | 'above'
+  /** Set if the shade means something other than a risk. The caption then says what, and the page has no legend. */
+  isShadeInCaption?: true
   /** A fixed value, such as a deadline, with which the samples are compared. */
   limit?: number
 }

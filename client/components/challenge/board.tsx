@@ -189,7 +189,7 @@ export function ChallengeBoard(props: ChallengeBoardProps) {
         subject={run?.number ? String(run.number) : null}
         getLines={() => objectives.current && spokenLinesOf(objectives.current)}
       />
-      <div class="challenge-sliders" role="group" aria-label={texts.sliders}>
+      <div class="challenge-sliders" role="group" aria-label={texts.sliders} aria-busy={run === null}>
         {Object.entries(challenge.sliders).map(([id, slider], index, all) => (
           <EvidenceSlider
             slider={slider}
@@ -203,7 +203,7 @@ export function ChallengeBoard(props: ChallengeBoardProps) {
             triedValues={attempts.map(({ setting }) => setting[id] ?? slider.min)}
           />
         ))}
-        {run?.evidence.some(({ riskySide }) => riskySide !== undefined) && (
+        {run?.evidence.some(row => row.riskySide !== undefined && !row.isShadeInCaption) && (
           <p class="challenge-legend" aria-hidden="true">
             <span class="challenge-zone" /> {texts.zones}
           </p>
