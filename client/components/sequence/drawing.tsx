@@ -215,17 +215,23 @@ function RequestTicket({
 }
 
 /** A message that is still on its way is drawn as far as `reachX`, and faintly beyond, so that it ends on no lane. */
-function Arrow({ message, line, receiverBox, view, reachX }: PlacedArrow & { view: DiagramView; reachX: number }) {
+function Arrow(props: PlacedArrow & { view: DiagramView; reachX: number }) {
+  const { message, line, tail, receiverBox, view, reachX } = props
+  const rest = tail ? [tail[1]] : []
   const [start, end] = line
   const fate = visibleFateOf(view, message)
   const tip =
     message.endMs <= view.untilMs ? end : pointAlong(line, clamp((reachX - start[0]) / (end[0] - start[0]), 0.1, 0.9))
   return (
     <>
-      <path class="seq-line" d={pathOf([start, tip])} stroke-dasharray={showsDelay(message) ? '7 5' : undefined} />
-      {tip !== end && <path class="seq-line" d={pathOf([tip, end])} stroke-dasharray="2 4" opacity={0.45} />}
+      <path
+        class="seq-line"
+        d={pathOf(tip === end ? [start, end, ...rest] : [start, tip])}
+        stroke-dasharray={showsDelay(message) ? '7 5' : undefined}
+      />
+      {tip !== end && <path class="seq-line" d={pathOf([tip, end, ...rest])} stroke-dasharray="2 4" opacity={0.45} />}
       <circle class="seq-solid" cx={start[0]} cy={start[1]} r={4} />
-      {fate === 'delivered' && <Arrowhead line={line} />}
+      {fate === 'delivered' && <Arrowhead line={tail ?? line} />}
       {fate === 'lost' && (
         <>
           <circle class="seq-paper" cx={end[0]} cy={end[1]} r={9} />

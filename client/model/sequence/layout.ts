@@ -54,6 +54,8 @@ export interface PlacedLane {
 export interface PlacedArrow {
   message: MessageArrow
   line: Segment
+  /** The rest of the arrow, if `line` ends at a bend beside a partition. */
+  tail?: Segment
   /** The place for the receiver's name, if a partition stops the message. */
   receiverBox: Bounds | null
 }
@@ -152,6 +154,8 @@ const OVERVIEW_SCALE = 0.72
 const MINOR_COST_MAX = 20
 /** An overview has room for the labels of about this many messages, or for one in each row if it has more rows. */
 const OVERVIEW_MESSAGES_MAX = 12
+/** The distance between a zigzag and an arrow that bends around it. */
+const BEND_CLEARANCE = 10
 const TICK_INTERVAL_MS = 5_000
 const FAULT_SHARES = [0, 0.1, 0.2, 0.35, 0.5, 0.65, 0.8, 1]
 
@@ -167,6 +171,27 @@ function placeArrow(diagram: SequenceDiagram, message: MessageArrow, rows: Rows,
     ],
     receiverBox: endsOnZigzag ? boxAround(beyond, SMALL_FONT) : null,
   }
+}
+
+/** Leads a delivered message past the end of a partition that it outlasted, because a zigzag stops what crosses it. */
+function aroundPartitions(arrow: PlacedArrow, { faults }: SequenceDiagram, rows: Rows, axis: TimeAxis): PlacedArrow {
+  const { message, line } = arrow
+  const [start, end] = line
+  if (message.fate !== 'delivered') return arrow
+  const bends = faults
+    .filter(({ kind, toMs }) => kind === 'partition' && toMs <= message.endMs)
+    .filter(({ links }) => links.some(([from, to]) => from === message.from && to === message.to))
+    .flatMap(fault =>
+      rows.zigzagsOf(fault).flatMap((y): Point[] => {
+        const share = (y - start[1]) / (end[1] - start[1])
+        const [x] = pointAlong(line, share)
+        const right = xAt(axis, endOfInstant(fault.toMs))
+        const crosses = share > 0 && share < 1 && x > xAt(axis, fault.fromMs) && x < right
+        return crosses ? [[Math.min(right + BEND_CLEARANCE, end[0]), y - BEND_CLEARANCE * Math.sign(y - start[1])]] : []
+      }),
+    )
+  const [bend] = bends.toSorted((a, b) => b[0] - a[0])
+  return bend === undefined ? arrow : { ...arrow, line: [start, bend], tail: [bend, end] }
 }
 
 /** Moves the name of a receiver to the right until it covers no earlier one. */
@@ -331,7 +356,9 @@ function placeItems(
   const { isToScale } = diagram
   const extentOf = (fromMs: SimMs, toMs: SimMs) => ({ left: xAt(axis, fromMs), right: xAt(axis, toMs) })
   const extent = extentOf(-Infinity, Infinity)
-  const arrows = withNamesApart(diagram.messages.map(message => placeArrow(diagram, message, rows, axis)))
+  const arrows = withNamesApart(
+    diagram.messages.map(message => aroundPartitions(placeArrow(diagram, message, rows, axis), diagram, rows, axis)),
+  )
   const icons = placeMarkIcons(diagram.marks, rows, axis)
   const areas = diagram.faults.map(fault => ({
     fault: isToScale ? fault : withSides(fault, rows),
@@ -346,9 +373,9 @@ function placeItems(
       ...arrows.flatMap(({ message, line }) => (message.fate === 'lost' ? boxAround(line[1], 10) : [])),
       ...arrows.flatMap(({ receiverBox }) => receiverBox ?? []),
     ],
-    lines: arrows.map(({ line }) => line),
+    lines: arrows.flatMap(({ line, tail }) => (tail ? [line, tail] : [line])),
     arrowEnds: [
-      ...arrows.map(({ line }) => boxAround(line[1], 18)),
+      ...arrows.map(({ line, tail = line }) => boxAround(tail[1], 18)),
       ...requests.flatMap(({ arrivals }) => arrivals.map(point => boxAround(point, 4, 12))),
     ],
   }

@@ -59,6 +59,16 @@ describe('layoutSequence', () => {
     expect(endOf('CB 3000')[0] - endOf('CA 3000')[0]).toBeGreaterThan(15)
   })
 
+  test('leads a message that outlasted a partition past the end of its zigzag', () => {
+    const late = message('C', 'B', 500, 'ack', { isDelayed: true, endMs: 8_000 })
+    const { broadcasts, faults } = layoutSequence({ ...STALE_READ, messages: [...STALE_READ.messages, late] })
+    const { line, tail } = broadcasts.flatMap(({ arrows }) => arrows).find(arrow => arrow.message === late)!
+    const zigzag = faults[0]!.boxes[0]!
+    expect(line[1][1]).toBeGreaterThan(zigzag.bottom)
+    expect(tail?.[0][0]).toBeGreaterThan(zigzag.right)
+    expect(tail?.[1][1]).toBeLessThan(zigzag.top)
+  })
+
   test('names the sides of a partition whose lanes are not adjacent', () => {
     const lanes = [0, 2, 1, 3, 4].map(index => STALE_READ.lanes[index]!)
     expect(layoutSequence({ ...STALE_READ, lanes }).faults[0]!.fault.label).toBe('partition A B | C D E')
