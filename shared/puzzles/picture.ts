@@ -237,7 +237,12 @@ function describeMiss(
   const leftMs = ({ limitMs, elapsedMs }: TimerRun): number => limitMs - elapsedMs[1]
   const [closest] = runs.toSorted((a, b) => leftMs(a) - leftMs(b))
   if (needsTimer !== undefined && closest !== undefined && !runs.some(hasExpired))
-    return needsTimer.miss({ node: needsTimer.timer.node, elapsedMs: closest.elapsedMs[1], limitMs: closest.limitMs })
+    return needsTimer.miss({
+      node: needsTimer.timer.node,
+      atMs: closest.toMs,
+      elapsedMs: closest.elapsedMs[1],
+      limitMs: closest.limitMs,
+    })
   if ('client' in condition) return describeReplyMiss(setup, condition, run, diagram)
   const states = laneOf(condition.node)?.states ?? []
   const reached = states.find(({ label }) => label.includes(condition.label))

@@ -41,7 +41,10 @@ interface ConditionBase<S extends MissionTypes> {
   /** What the diagram shows when the condition is met: the whole label of the reply, or a part of the state's label. */
   label: string
   /** A timer that must expire first. Until it does, `miss` says how close it came. */
-  needsTimer?: { timer: PuzzleTimer<S>; miss(values: { node: NodeId; elapsedMs: number; limitMs: number }): string }
+  needsTimer?: {
+    timer: PuzzleTimer<S>
+    miss(values: { node: NodeId; atMs: number; elapsedMs: number; limitMs: number }): string
+  }
   /** A deadline: the index of a request that must not have begun yet. It cannot be combined with `atEnd`. */
   before?: number
 }
