@@ -137,7 +137,8 @@ function drawSilenceLabel(self: Self, peer: NodeId, layout: Layout, options: Str
     const width = estimateTextWidth(content, labelPx) + labelPx
     // A cause can label a short silence, and then goes to the left of the last heartbeat instead of covering it.
     const lastX = layout.xOf(silenceMs(self, peer))
-    const right = cause !== undefined && now - lastX < width / 2 + 1.5 * labelPx ? lastX - labelPx / 2 : now
+    const goesLeft = cause !== undefined && now - lastX < Math.min(width + labelPx, lastX)
+    const right = goesLeft ? lastX - labelPx / 2 : now
     return [
       mark(`silence label ${peer}`, [Math.max(width / 2, right - width / 2 - labelPx / 2), layout.yOf(peer)], shapes),
     ]

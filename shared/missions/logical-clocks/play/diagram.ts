@@ -72,7 +72,7 @@ interface Placed {
 const clockOf = ({ timestamp }: Entry): number => lamportClock(timestamp)
 const isBefore = (a: Entry, b: Entry): boolean => a.id !== b.id && compareVectors(a.timestamp, b.timestamp) === 'before'
 
-/** A gap's time is unknown, so it is drawn at the latest one possible. */
+/** A gap's time is unknown, so it is drawn at the latest one possible, and labelled with that bound. */
 const gapClock = (entry: Entry, origin: NodeId): number => clockOf(entry) - (origin === entry.origin ? 1 : 2)
 
 /** Returns the Lamport times of the columns: those that the picked operations need, and then the latest. */
@@ -377,7 +377,7 @@ export function diagramMarks(diagram: Diagram, layout: Layout, context: PictureC
   const scene = { diagram, layout, columns, placed, pointOf }
   const events = placed.map(event => {
     const isPicked = diagram.picked.some(({ id }) => id === event.key)
-    const shapes = eventShapes(layout, event.entry?.id ?? '?', event.style, isPicked)
+    const shapes = eventShapes(layout, event.entry?.id ?? `≤${columns[event.column]}`, event.style, isPicked)
     return mark(`event ${event.key}`, pointOf(event), shapes, event.handle)
   })
   return [

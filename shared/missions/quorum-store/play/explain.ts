@@ -187,7 +187,10 @@ function advicePanel(review: Review, t: PlayText): Panel {
   const { self, active, sizes } = review
   const safe = safeQuorumSizes(self, sizes)
   const step = active === undefined ? 'overlap' : nextStepOf(active)
-  const caption = formatText(t.debrief.advice[step], safe)
+  const caption = formatText(t.debrief.advice[step], {
+    ...safe,
+    usedClock: kindOf(review.action) === 'store-with-timestamp',
+  })
   if (active !== undefined && step === 'await-responses') {
     const { replicas } = review.actual
     const label = t.board.readQuorum({ size: safe.readQuorum })

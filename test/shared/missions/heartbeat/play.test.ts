@@ -5,11 +5,12 @@ import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { heartbeat } from '#shared/missions/heartbeat/index.ts'
 import { peerOf } from '#shared/missions/heartbeat/play/cards.ts'
+import { drawStill } from '#shared/missions/heartbeat/play/strips.ts'
 import { silenceMs } from '#shared/missions/heartbeat/protocol.ts'
 import type { HeartbeatTypes, Self } from '#shared/missions/heartbeat/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { COMPACT_BOARD, estimateTextWidth, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { BoardMark } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
@@ -253,4 +254,20 @@ describe('the picture of what was true', () => {
     expect([4_000, 30_000].map(atMs => truthOf(self, atMs).caption.includes('restarted'))).toEqual([false, true])
     expect(truthOf(self, 30_000, spanishMissions['heartbeat']).caption).toContain('reiniciado')
   })
+})
+
+test.each([2, 8, 12, 15, 20, 30])('the label of a cause leaves the last heartbeat visible after %i s', seconds => {
+  const heard = after(from('B', 1))
+  const self = { ...heard, clockMs: heard.clockMs + seconds * 1_000 }
+  const label = texts.play.present.open
+  const options = {
+    size: COMPACT_BOARD,
+    names: {},
+    focus: 'B',
+    causes: { B: 'open' },
+    presentLabels: { B: label },
+  } as const
+  const { marks } = drawStill(self, options, texts.play)
+  const xOf = (prefix: string): number => marks.findLast(({ key }) => key.startsWith(prefix))!.at[0]
+  expect(Math.abs(xOf('silence label B') - xOf('heartbeat B'))).toBeGreaterThan(estimateTextWidth(label, 13) / 2 + 10)
 })
