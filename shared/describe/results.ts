@@ -42,7 +42,7 @@ export const formatMoves = ({ right, wrong, unsafe, late }: MoveCounts): string 
     right,
     wrong,
     unsafe: unsafe ?? 0,
-    showsUnsafe: unsafe !== undefined && wrong > 0,
+    showsUnsafe: unsafe !== undefined && unsafe > 0,
     late,
     total: right + wrong,
   })

@@ -3,6 +3,7 @@ import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import { formatServedCounts, formatVerdict } from '#shared/describe/results.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { verdictOf } from '#shared/sim/model/results.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
 import { Icon } from '../../components/icon.tsx'
@@ -54,16 +55,18 @@ interface ClusterResultProps {
   reviewed: Mistake | null
 }
 
-/** Shows the cluster's availability and safety. */
+/** Shows the cluster's availability, and its safety if the round tested that. */
 export function ClusterResult({ mission, result, reviewed }: ClusterResultProps) {
   return (
     <div class="debrief-cluster">
       <p>
         {mission.play.resultLabels?.served ?? texts.result.served} <b>{formatServedCounts(result.availability)}</b>
       </p>
-      <p>
-        <b>{describeSafety(result.safety, reviewed)}</b>
-      </p>
+      {verdictOf({ safety: result.safety }) !== 'not-tested' && (
+        <p>
+          <b>{describeSafety(result.safety, reviewed)}</b>
+        </p>
+      )}
     </div>
   )
 }

@@ -212,7 +212,7 @@ interface Moment {
 }
 
 function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): Content {
-  const { mistake, isJudged, isNewlyAutomated } = verdict
+  const { label, rightLabel, mistake, isJudged, isNewlyAutomated } = verdict
   const explanation = mistake && withOwnNode(self.id, () => mission.view.describeMistake(self.id, mistake))
   // The shared sentence for a delay is about a card that nobody answered. The card's rule says what was due.
   const isWrongWait = mistake?.code === DELAY.code
@@ -220,7 +220,10 @@ function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): 
     return {
       cardKey: 'verdict',
       glyph: <Icon name="cross" sizePx={24} />,
-      facts: texts.pacing[mistake?.severity === 'unsafe' ? 'unsafe' : isWrongWait ? 'wrongWait' : 'wrong'](verdict),
+      facts:
+        isWrongWait && rightLabel !== null
+          ? texts.pacing.wrongWait({ label, rightLabel })
+          : texts.pacing[mistake?.severity === 'unsafe' ? 'unsafe' : 'wrong'](verdict),
       rule: explanation.advice ?? (isWrongWait ? verdict.situation.rule : explanation.sentence),
       options: [{ id: 'continue', label: texts.pacing.continue }],
     }

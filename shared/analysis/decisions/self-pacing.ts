@@ -51,6 +51,8 @@ export interface AnswerVerdict {
   situation: Situation
   self: Self
   label: string
+  /** After a wrong Wait, the label of the button that a correct node would have pressed. */
+  rightLabel: string | null
   mistake: Mistake | null
   /** False if every option was right. */
   isJudged: boolean
@@ -58,7 +60,7 @@ export interface AnswerVerdict {
   isNewlyAutomated: boolean
 }
 
-type Answer = Pick<AnswerVerdict, 'situation' | 'self' | 'label' | 'mistake'>
+type Answer = Pick<AnswerVerdict, 'situation' | 'self' | 'label' | 'rightLabel' | 'mistake'>
 
 /** What the screen shows of a self-paced round. */
 export interface PacingView {
@@ -245,12 +247,10 @@ export class SelfPacing {
     if (!answersTo(situation).some(offered => agreesWith(offered, answer))) return null
     const self = cloneJson(this.#sim.self(this.#seat))
     const mistake = judgeAnswer(this.#mission, self, situation, answer)
-    return {
-      situation,
-      self,
-      mistake,
-      label: labelOf(this.#mission, { self, situation, event: situation.event, mistake }, answer),
-    }
+    const nameOf = (one: PartialAction): string =>
+      labelOf(this.#mission, { self, situation, event: situation.event, mistake }, one)
+    const right = mistake && isWait(answer) ? correctAnswerTo(this.#mission, this.#node.level, self, situation) : null
+    return { situation, self, mistake, label: nameOf(answer), rightLabel: right && nameOf(right) }
   }
 
   #recordAnswer(kind: DecisionKind, answer: Answer): void {

@@ -28,12 +28,12 @@ test('names a broken assumption on the projector, and does not call its cluster 
   expect(describeBrokenAssumption([result], missions['lease'])).toBeUndefined()
 })
 
-test('says when no invariant was exercised, on the projector and on student pages', () => {
+test('says when no invariant was exercised, on the projector, and gives the student no verdict', () => {
   const exercised = { ...result, safety: { causes: 0, violations: 0, isExercised: true } }
   expect(describeResults({ round: 1, clusters: [exercised] }, null)).toBe('')
   expect(describeResults({ round: 1, clusters: [exercised, result] }, null)).toBe('Not tested: 1.')
   const band = ClusterResult({ mission: missions['election']!, result: INITIAL_RESULT, reviewed: null })
-  expect(JSON.stringify(band)).toContain('Not tested')
+  expect(JSON.stringify(band)).not.toMatch(/Safe|Not tested/)
 })
 
 test.each([

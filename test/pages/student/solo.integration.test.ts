@@ -54,13 +54,13 @@ describe('a self-paced round', () => {
     await waitForBoard(tab, 'A holds 101')
   })
 
-  test('answers a wrong Wait with the card’s rule, and does not blame the student’s speed', async () => {
+  test('answers a wrong Wait with the right button and the card’s rule, and does not blame the student’s speed', async () => {
     const tab = await start()
     while (tab.all('[data-option="continue"]').length === 0) {
       while (tab.all('[data-option="wait"]').length === 0) await tab.advance(500)
       await chooseOption(tab, 'wait')
     }
-    expect(tab.texts('.decision-head h2')).toEqual([playText.pacing.wrongWait({ label: 'Wait' })])
+    expect(tab.texts('.decision-head h2').join('')).toMatch(/^Wrong: Wait\. Right: (Store|Return|Write back)/)
     expect(tab.texts('.decision-rule').join('')).toMatch(/3 replies/)
   })
 
