@@ -119,7 +119,10 @@ function* draftDecision(run: TracedRun, context: IncidentContext, account: Incid
   const moment = { ...account.decision, facts: [decision] }
   if (node === null) return [{ ...moment, kind: 'assumption', heading: t.headings.assumption }]
   const isLate = isAnsweredLate(context)
-  const mark = { kind: 'mistake', node, label: isLate ? t.labels.late : t.labels.mistake } as const
+  // One node applies a challenge's setting for all, before anything else happens.
+  const isSetting = run.recording.header.settings.stage === 'challenge' && decision.atMs === 0
+  const label = isLate ? t.labels.late : isSetting ? t.labels.setting : t.labels.mistake
+  const mark = { kind: 'mistake', node, label } as const
   return [
     draftKnowledge(run, context, yield* stateAt(run, node, decision)),
     { ...moment, kind: 'decision', heading: isLate ? t.headings.delay : t.headings.decision, mark },

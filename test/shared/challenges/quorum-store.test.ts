@@ -98,5 +98,6 @@ describe('the quorums of the challenge', () => {
     const story = runToCompletion(buildStoryInSteps(challenge.mission, recording))
     expect(story?.incident).toMatchObject({ mistake: { code: 'noOverlap' }, complaint: { complaint } })
     expect(story?.steps.at(-1)?.kind).toBe('rule')
+    expect(JSON.stringify(story?.steps)).toContain('cluster’s setting')
   })
 })
