@@ -204,7 +204,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
     })
   }
   await instructor.goto(`${server.url}/grades?class=${code}`)
-  await instructor.getByText(`Handed in: ${authors.length} of`).waitFor()
+  await instructor.getByText(`Handed in: ${authors.length}`).waitFor()
   for (const key of ['3', '4', '2']) {
     await instructor.locator('.marking-sheet .ws-paper').waitFor()
     await instructor.keyboard.press(key)

@@ -141,7 +141,7 @@ function LoadingPage({ text }: { text: string }) {
 function CardPage({ isBusy, children }: { isBusy?: true; children: ComponentChildren }) {
   return (
     <div class="replay-plain">
-      <TopBar left={<b>{texts.title}</b>} offersSignOut={false} />
+      <TopBar left={<b>{texts.title}</b>} />
       <FogPanel>
         <main class="replay-card" aria-busy={isBusy}>
           {children}

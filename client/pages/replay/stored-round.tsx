@@ -21,7 +21,7 @@ export function StoredRoundPage({ info, featured }: StoredRoundProps) {
   const scored = info?.seats.flatMap(({ score, ...seat }) => (score === undefined ? [] : { ...seat, score })) ?? []
   return (
     <div class="replay-plain">
-      <TopBar left={<h1 class="replay-name">{texts.title}</h1>} offersSignOut={false} />
+      <TopBar left={<h1 class="replay-name">{texts.title}</h1>} />
       <main class="replay-stored">
         <p>{texts.onlyStored}</p>
         {featured !== null && <StoredStoryView story={featured} />}

@@ -185,7 +185,7 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
   const onClose = (): void => setDialog(null)
   return (
     <>
-      <TopBar left={left} right={right} offersSignOut={false} />
+      <TopBar left={left} right={right} />
       <ErrorBoundary resetKey={String(dialog)}>
         {dialog === 'results' && <LazyResults round={round} onClose={onClose} />}
         {RoundDialog && (
