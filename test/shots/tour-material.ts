@@ -114,7 +114,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
     const body = { baseRevision: 0, writer: 'tour', count: 1, submit: true, content }
     await httpRequest(url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, { keys: [token], method: 'PUT', body })
   }
-  await page.getByText(`Handed in: ${SUBMISSION_COUNT} of`).waitFor()
+  await page.getByText(`Handed in: ${SUBMISSION_COUNT}`).waitFor()
   for (const key of ['3', '4', '2', '1']) {
     await page.locator('.marking-sheet .ws-paper').waitFor()
     await page.keyboard.press(key)
