@@ -89,6 +89,7 @@ class TimerWatch implements LaneTimer {
       const isBackdated = reading.dueMs !== this.#lastDueMs && nowMs - elapsedMs >= (this.runs.at(-1)?.toMs ?? 0)
       const leadMs = isBackdated ? elapsedMs : 0
       const run: TimerRun = { fromMs: nowMs - leadMs, toMs: nowMs, elapsedMs: [elapsedMs - leadMs, elapsedMs], limitMs }
+      if (limitMs > reading.limitMs) run.isStretched = true
       this.#lastDueMs = reading.dueMs
       this.runs.push(run)
       this.#open = { run, dueMs: reading.dueMs }

@@ -33,7 +33,7 @@ function placeText(label: string, run: TimerRun, box: Bounds, space: Obstacles):
       : hasExpired(run)
         ? [texts.timer.expired(values), label, formatSecondsWithUnit(run.limitMs, 'whole')]
         : [texts.timer.stopped(values), label]
-  for (const text of candidates) {
+  for (const text of run.isStretched ? [label] : candidates) {
     const width = textWidth(text, SMALL_FONT)
     const places: Bounds[] = []
     for (let right = box.right - PADDING - 2; right - width >= box.left + 2; right -= PADDING)

@@ -191,6 +191,9 @@ describe('the picture of an attack', () => {
         { toMs: 11_500, elapsedMs: [2_400, 8_500] },
       ]))
 
+    test('marks a run that a clock has made longer than its limit', () =>
+      expect(runsOf(8_500, 'clock-back B 1400').map(run => run.isStretched)).toEqual([undefined, true]))
+
     test('begins a lease’s line at the request from which it counts', () =>
       expect(drawAttack(gameWith('gc-pause'), []).diagram.lanes[3]?.timers?.[0]?.runs).toEqual([
         { fromMs: 14_000, toMs: 24_000, elapsedMs: [0, 10_000], limitMs: 12_000 },

@@ -22,6 +22,8 @@ export interface TimerRun {
   /** How much of `limitMs` had passed on the node's clock at `fromMs` and at `toMs`. */
   elapsedMs: readonly [from: number, to: number]
   limitMs: number
+  /** Set if a clock that went back has made `limitMs` longer than the limit in the rules. */
+  isStretched?: true
 }
 
 export const hasExpired = ({ elapsedMs: [, elapsedMs], limitMs }: TimerRun): boolean => elapsedMs >= limitMs
