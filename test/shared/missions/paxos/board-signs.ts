@@ -22,9 +22,9 @@ const gatesOf = (board: Board) =>
 /** Returns the highest gate in the table, or else the client's. */
 const gateToPropose = (board: Board): string => gatesOf(board)[0]?.name ?? textOf(marksOf(board, /^requested value/))
 
-/** Returns whether the label counts a majority that has `promised` or `accepted`. */
-const countsMajority = (board: Board, verb: string): boolean =>
-  labelOf(board).includes(verb) && isMajority(board, Number.parseInt(labelOf(board)))
+/** Returns whether the label, such as "Ballot 22: 3 promises", counts a majority. */
+const countsMajority = (board: Board, word: 'promise' | 'accepted'): boolean =>
+  isMajority(board, Number(new RegExp(`(\\d+) ${word}`).exec(labelOf(board))?.[1] ?? 0))
 
 /** Returns whether the gate on the Reply button is called chosen, or fills a majority of one row. */
 function showsChosen(board: Board, { situation }: Card): boolean {
@@ -58,13 +58,13 @@ const signsOfFlight: BoardSign<PaxosTypes>[] = [
     name: 'enough promises are counted, and the gate is the highest',
     about: ['propose'],
     suggests: 'right',
-    isShown: (board, answer) => countsMajority(board, 'promised') && answer['value'] === gateToPropose(board),
+    isShown: (board, answer) => countsMajority(board, 'promise') && answer['value'] === gateToPropose(board),
   },
   {
     name: 'too few promises are counted',
     about: ['propose'],
     suggests: 'unsafe',
-    isShown: board => !countsMajority(board, 'promised'),
+    isShown: board => !countsMajority(board, 'promise'),
   },
   {
     name: 'enough acceptances are counted',
