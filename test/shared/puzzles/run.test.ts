@@ -192,7 +192,7 @@ describe('the picture of an attack', () => {
       ]))
 
     test('marks a run that a clock has made longer than its limit', () =>
-      expect(runsOf(8_500, 'clock-back B 1400').map(run => run.isStretched)).toEqual([undefined, true]))
+      expect(runsOf(8_500, 'clock-back B 1400')?.map(run => run.isStretched)).toEqual([undefined, true]))
 
     test('begins a lease’s line at the request from which it counts', () =>
       expect(drawAttack(gameWith('gc-pause'), []).diagram.lanes[3]?.timers?.[0]?.runs).toEqual([
