@@ -15,7 +15,8 @@ export interface SheetLinksProps {
 
 /** Links to the worksheets, each in a new tab. Does not load them. */
 export function SheetLinks({ mission, pathOf, onFollow }: SheetLinksProps) {
-  const suggested = [findTopic(mission ?? '')?.sheet ?? []].flat()
+  const topicSheet = mission === null ? undefined : findTopic(mission)?.sheet
+  const suggested = topicSheet === undefined ? [] : [topicSheet]
   return (
     <p class="ws-links">
       {suggested.length > 0 && <span class="quiet">{texts.ofRound}:</span>}

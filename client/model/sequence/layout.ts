@@ -314,7 +314,7 @@ function placeTicks(diagram: SequenceDiagram, axis: TimeAxis, axisY: number): Te
   const { marks, faults, requests } = diagram
   const ticks: TextBox[] = []
   const starts = [...faults, ...requests].map(({ fromMs }) => ({ atMs: fromMs }))
-  // At a later event, a tick would make the earlier ones of its second seem to precede that second.
+  // A tick marks the first event of its second, so that no event of that second lies to its left.
   const firsts = [...groupBy(axis, ({ atMs }) => formatInstant(diagram, atMs)).values()].flatMap(points =>
     points.slice(0, 1),
   )

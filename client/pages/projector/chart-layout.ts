@@ -122,7 +122,7 @@ interface Entry extends Place {
 
 interface Lane {
   spans: Span[]
-  /** The root causes of each cluster whose solid mark is in the lane. Null if it has no such mark. */
+  /** All clusters in a lane have this number of root causes. Null in a lane of earlier marks or a histogram. */
   causes: number | null
   /** The height, relative to that of a lane with solid marks. */
   weight: number
@@ -164,7 +164,7 @@ function labelSpans(entry: Entry, radius: number, fontSize: number): LabelPlace[
 const withClearance = ({ side, span: [from, to] }: LabelPlace): Span =>
   side === 'left' ? [from - LABEL_CLEARANCE, to] : [from, to + LABEL_CLEARANCE]
 
-/** Returns the first lane that has room and, unless `causes` is null, that count. Adds a lane if necessary. */
+/** Returns the first free lane for that number of causes, or any free lane if it is null. Adds one if necessary. */
 function takeLane(lanes: Lane[], spans: readonly Span[], causes: number | null): Lane {
   const free = lanes.find(lane => (causes ?? lane.causes) === lane.causes && spans.every(span => isFree(lane, span)))
   const lane = free ?? { spans: [], causes, weight: causes === null ? THIN_LANE : 1, y: 0 }

@@ -214,7 +214,7 @@ interface Moment {
 function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): Content {
   const { label, rightLabel, mistake, isJudged, isNewlyAutomated } = verdict
   const explanation = mistake && withOwnNode(self.id, () => mission.view.describeMistake(self.id, mistake))
-  // The shared sentence for a delay is about a card that nobody answered. The card's rule says what was due.
+  // A wrong Wait has the code of a delay, whose sentence blames slowness. The card's rule replaces that sentence.
   const isWrongWait = mistake?.code === DELAY.code
   if (explanation !== null)
     return {

@@ -10,6 +10,7 @@ import { verdictOf } from '#shared/sim/model/results.ts'
 import type { JudgedResult, RoundResult } from '#shared/sim/model/results.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
+import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
 import { Icon, InvariantStatus, InvariantStatusIcon } from '../../../components/index.ts'
 import { formatInvariantStatus } from '../../../model/cluster/format-metric.ts'
 import type { InvariantStatusView } from '../../../model/cluster/instructor-model.ts'
@@ -133,17 +134,18 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
 /** Returns whether the footer hides a part of the panel. Many systems show no scroll bar that would say so. */
 function useHasMoreBelow(panel: RefObject<HTMLElement | null>): boolean {
   const [hasMore, setHasMore] = useState(false)
+  function measure(): void {
+    const element = panel.current
+    if (element !== null) setHasMore(element.scrollHeight - element.scrollTop - element.clientHeight > 2)
+  }
   // Any render may have changed the height of the contents.
+  useEffect(measure)
+  useWindowEvent('resize', measure)
   useEffect(() => {
     const element = panel.current
-    if (element === null) return undefined
-    const measure = (): void => setHasMore(element.scrollHeight - element.scrollTop - element.clientHeight > 2)
-    const listeners = new AbortController()
-    element.addEventListener('scroll', measure, { signal: listeners.signal })
-    addEventListener('resize', measure, { signal: listeners.signal })
-    measure()
-    return () => listeners.abort()
-  })
+    element?.addEventListener('scroll', measure)
+    return () => element?.removeEventListener('scroll', measure)
+  }, [])
   return hasMore
 }
 
