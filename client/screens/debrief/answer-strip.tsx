@@ -18,12 +18,13 @@ function markOf({ kind, source, isHarmful }: Review): keyof typeof ICONS | 'harm
 
 interface AnswerStripProps {
   reviews: readonly Review[]
+  omittedAnswerCount: number
   selected: Review | null
   onSelect: (review: Review) => void
 }
 
 /** One tile for each review. A tile names its time and its verdict, but no option, which would spoil a second try. */
-export function AnswerStrip({ reviews, selected, onSelect }: AnswerStripProps) {
+export function AnswerStrip({ reviews, omittedAnswerCount, selected, onSelect }: AnswerStripProps) {
   const name = useId()
   const list = useRef<HTMLDivElement>(null)
   // Only the list scrolls. `scrollIntoView` would also move the page.
@@ -41,6 +42,7 @@ export function AnswerStrip({ reviews, selected, onSelect }: AnswerStripProps) {
     <div class="answer-strip" role="radiogroup" aria-labelledby={name} data-unspoken>
       <p>
         <span id={name}>{texts.strip.title}</span>{' '}
+        {omittedAnswerCount > 0 && <>{texts.strip.omitted({ count: omittedAnswerCount })} </>}
         {reviews.some(review => markOf(review) === 'harmful') && (
           <span class="answer-legend">
             <ViolationGlyph /> {texts.strip.harmful}

@@ -146,7 +146,12 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
             grade={props.grade}
           >
             {debrief.reviews.length > 0 && (
-              <AnswerStrip reviews={debrief.reviews} selected={review} onSelect={setReview} />
+              <AnswerStrip
+                reviews={debrief.reviews}
+                omittedAnswerCount={debrief.omittedAnswerCount}
+                selected={review}
+                onSelect={setReview}
+              />
             )}
           </ResultBand>
         )}

@@ -114,6 +114,8 @@ export interface Reviews {
   reviews: readonly Review[]
   /** The one that the debrief opens on, with its moment already computed. Null if there is nothing to review. */
   firstReview: Review | null
+  /** The answers without a review. They are not scored, for example because their card had no wrong option. */
+  omittedAnswerCount: number
 }
 
 /** Lists a seat's reviews. A mistake comes first, and a broken assumption teaches more than a delay. */
@@ -151,5 +153,9 @@ export function* listReviewsInSteps(evaluation: SeatEvaluation): Generator<void,
     findReview(yield* findSoundDecision(evaluation))
   firstReview?.getMoment()
   const reviews = [...new Set([...scored, firstReview, assumption])].filter(review => review !== null)
-  return { reviews, firstReview }
+  const omitted = moments
+    .decisionsOf(node)
+    .filter(({ kind, card }) => kind !== 'late' && card !== null)
+    .filter(answer => !reviews.some(({ source }) => source === answer))
+  return { reviews, firstReview, omittedAnswerCount: omitted.length }
 }

@@ -11,6 +11,7 @@ import { playWithStudents } from './students.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { describeIsolation, isolationsAt } from '#shared/review/debrief/isolation.ts'
+import { playCardClass } from '../../missions/cause-samples.ts'
 import { playDecisionCards } from '../../missions/card-students.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -165,6 +166,14 @@ describeEachMission(mission => {
   test('has no review of an empty round', () => {
     expect(debriefOf(mission, 0).reviews).toEqual([])
   })
+})
+
+test("counts the bank's answer to a card without a wrong option, which has no review", () => {
+  const mission = missions['exactly-once']!
+  const { recording } = playCardClass(mission, { seed: 2, seats: [0], durationMs: 120_000, paceMs: 10_000 })
+  const presses = inputsOf(recording).filter(input => input.kind === 'act' && !input.isAutomatic)
+  const { reviews, omittedAnswerCount } = runToCompletion(buildDebriefInSteps(mission, recording, 0))
+  expect([reviews.length, omittedAnswerCount]).toEqual([presses.length - 1, 1])
 })
 
 test('debriefs a round whose watermark is beyond its end', () => {
