@@ -103,7 +103,7 @@ describe('an unconfirmed name', () => {
 
   test.each([
     ['Zoë Müller 2', 'may be “Zoë Müller 2”'],
-    ['Calm Badger', 'may be any unverified name'],
+    ['Calm Badger', 'may have played under another name'],
   ])('such as %s, with work, leaves no number for whoever it may be', (name, note) => {
     const term = withTyped(name, piece('typed', homework, null))
     expect(gradebookFor('moodle', term, 'Attendance')).toMatch(/^[^\n]+\nJosé[^\n]+\n$/)
