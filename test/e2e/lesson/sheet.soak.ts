@@ -56,7 +56,7 @@ describe.skipIf(isMissing('chromium'))('worksheets offline and without a class',
     await page.getByRole('link', { name: 'Replication or sharding?' }).click()
     await page.getByText('you were A').first().waitFor()
     await solo.goto(`${app.served.url}/sheet?sheet=explain`)
-    await solo.getByText('not from your round').first().waitFor()
+    await solo.getByText('filled with an example').waitFor()
     await page.getByLabel('The product').fill('A shop')
     await expect.poll(() => solo.getByLabel('The product').inputValue()).toBe('A shop')
     await solo.getByText('you were A').first().waitFor()

@@ -237,7 +237,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     for (const sheet of DELIVERABLES) await table.getByRole('columnheader', { name: sheetTitle(sheet) }).waitFor()
     expect(await table.locator('tbody tr').count()).toBe(students.length)
     for (const level of LEVELS)
-      expect(await table.getByRole('button', { name: new RegExp(`^\\d+ ${level}`, 'i') }).count()).toBe(
+      expect(await table.getByRole('button', { name: new RegExp(`^\\d+ \\(${level}\\)`, 'i') }).count()).toBe(
         DELIVERABLES.length,
       )
     await shoot('term', { gradingPage })
