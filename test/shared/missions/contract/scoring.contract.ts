@@ -7,10 +7,15 @@ import { verdictOf } from '#shared/sim/model/results.ts'
 import { homeworkRoundOf, HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
 import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { ClassServiceFold } from '#shared/analysis/class-service.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
+import { sum } from '#shared/util/arithmetic.ts'
 import { sampleCases } from '../../../helpers/sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { settingsOf } from '../card-students.ts'
 import { BLIND_STUDENTS, erringOnce, gradeHomework, homeworkRolesOf } from '../scored-students.ts'
+import { servedCounterOf } from '../served-counter.ts'
 import type { RoundSet } from './round-set.ts'
 
 const LONE_SEEDS = sampleCases([1, 2], 1)
@@ -23,6 +28,22 @@ export function scoringContract(mission: Mission, rounds: RoundSet): void {
   test('a faultless class is safe at a human pace, without a wrong answer', () => {
     const result = rounds.faultlessClass().watcher.result()
     expect([verdictOf(result), result.moves.wrong]).toEqual(['safe', 0])
+  })
+
+  test("the nodes' counters, the cluster's result and the projector agree on the clients served", () => {
+    for (const { facts, watcher, recording } of rounds.carelessClasses()) {
+      const { served } = watcher.result().availability
+      const projector = new ClassServiceFold(mission, [watcher], false)
+      runToCompletion(projector.advanceInSteps(Infinity))
+      expect(projector.result().served).toBe(served)
+
+      const counters = nodeIds(recording.header.settings.nodes).map(node => servedCounterOf(mission, facts, node))
+      // A node's counter drops only when the complaint reaches it.
+      const undeliveredCount =
+        facts.filter(fact => fact.kind === 'complained' && fact.wasServed).length -
+        facts.filter(fact => fact.kind === 'complaint-received' && fact.wasServedHere).length
+      expect(sum(counters) - undeliveredCount).toBe(served)
+    }
   })
 
   test('an idle class is not tested', () => {

@@ -4,8 +4,10 @@ import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { buildDebriefInSteps, evaluateInSteps } from '#shared/review/debrief/debrief.ts'
 import { tierOf } from '../../../helpers/missions.ts'
+import { History } from '../../analysis/facts.ts'
 import { answerCorrectly, judgeOption, playDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
+import { servedCounterOf } from '../served-counter.ts'
 
 const mission = missions['sharding']!
 /** When a peer crashes in this round. */
@@ -32,3 +34,16 @@ test(
     expect(goalResult).toBeNull()
   },
 )
+
+test("the goal counts the clients that the round's counter shows, also after a complaint", () => {
+  const history = new History()
+  for (const request of ['first', 'second']) {
+    history.add('requested', { node: 'A', request, client: 0 })
+    history.add('replied', { node: 'A', request, client: 0, reply: { kind: 'value' } })
+  }
+  history.add('complained', { node: null, request: 'second', wasServed: true })
+  history.add('complaint-received', { node: 'A', wasServedHere: true })
+  const { facts } = history.trace
+  expect(servedCounterOf(mission, facts, 'A')).toBe(1)
+  expect(mission.play.goalResult?.(facts, 'A')?.sentence).toContain('served 1 of 2')
+})
