@@ -1,12 +1,13 @@
 // Draws one replica's state of one item. Each column holds one node's adds, the oldest at the bottom. The outline
 // around them is the version vector, so a tag inside it has been seen, and a tag outside it has not. While a card
-// asks about a tag, its column is covered, so that the student reads the answer from the vector's numbers.
+// asks about a tag, a question mark takes its place, so that the student reads the answer from the vector's numbers.
 
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardColor, BoardMark, BoardSize, Handle, Point, Shape } from '../../../sim/model/view/board.ts'
 import {
   arcPoints,
   arrow,
+  centredRect,
   mark,
   polygon,
   polyline,
@@ -15,6 +16,7 @@ import {
   text,
   textMark,
 } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../../util/arithmetic.ts'
 import { covers, includesTag, isSameTag, tagName } from '../or-set.ts'
 import type { ItemState, Tag } from '../or-set.ts'
 import type { Item } from '../state.ts'
@@ -62,7 +64,7 @@ export interface StatePicture extends Pick<ItemState, 'tags' | 'seen'> {
   /** A tag to outline, because the student has just decided on it. */
   decided?: Tag | undefined
   handleOf?(tag: Tag): ExploreHandle
-  /** Covers the column of the grid's probe. Touching the cover sets these values, unless it is fixed. */
+  /** Hides the probe and its node's later adds. Touching the cover sets these values, unless it is fixed. */
   cover?: ExploreHandle | 'fixed' | undefined
 }
 
@@ -89,10 +91,10 @@ function centreOf(grid: Grid, left: number, { origin, count }: Tag): Point {
   ]
 }
 
-const rowCountOf = (grid: Grid, { seen, cover }: StatePicture, node: NodeId): number =>
-  cover !== undefined && grid.probe?.origin === node
-    ? 0
-    : Math.min(ROWS, Math.max(0, (seen[node] ?? 0) - hiddenCount(grid, node)))
+function rowCountOf(grid: Grid, { seen, cover }: StatePicture, node: NodeId): number {
+  const countMax = cover !== undefined && grid.probe?.origin === node ? grid.probe.count - 1 : Infinity
+  return clamp(Math.min(seen[node] ?? 0, countMax) - hiddenCount(grid, node), 0, ROWS)
+}
 
 /** Draws the outline of the adds that were seen, and below it the same vector as numbers. */
 function drawVector(grid: Grid, picture: StatePicture): Shape[] {
@@ -173,20 +175,18 @@ function drawTag(grid: Grid, picture: StatePicture, tag: Tag): BoardMark {
   )
 }
 
-/** Draws a button at the probe's place, on a cover that reaches down to the vector's numbers. */
+/** Draws a question mark at the probe's place. It hides the outline there, which would suggest an answer. */
 function drawCover(grid: Grid, { key, left }: StatePicture, probe: Tag, handle: ExploreHandle | 'fixed'): BoardMark {
-  const { baseY, rowHeight } = layoutOf(grid.size)
   const size = tagSizeOf(grid)
-  const at = centreOf(grid, left, probe)
-  const width = columnWidthOf(grid) + 4
-  const height = baseY - at[1] + rowHeight / 2 + 4
+  const margin = grid.size.isCompact ? 3 : 5
+  const paint = { fill: 'raised', stroke: 'ink-3', strokeWidth: 1 } as const
   const shapes = [
-    rect([-width / 2, -rowHeight / 2 - 2], width, height, { fill: 'raised', stroke: 'ink-3', strokeWidth: 1 }),
+    centredRect(columnWidthOf(grid) + margin, layoutOf(grid.size).rowHeight + margin, paint),
     ...(handle === 'fixed' ? [text([0, 0], '?', strong(size.fontPx, 'ink-2'))] : checkButton(size)),
   ]
   return mark(
     `${key} cover`,
-    at,
+    centreOf(grid, left, probe),
     shapes,
     handle === 'fixed' ? undefined : { ...handle, size: [size.width, size.height] },
   )

@@ -135,6 +135,8 @@ describe('the board', () => {
       return marks.filter(({ key }) => /^received (tag|cover)/.test(key))
     }
     expect(receivedTags(MILK, {})).toEqual(receivedTags(added, {}))
+    // The earlier adds of the same node stay visible.
+    expect(receivedTags(MILK, {}).map(({ key }) => key)).toContain('received tag A1')
     expect(receivedTags(MILK, { tag: 0 })).not.toEqual(receivedTags(added, { tag: 0 }))
   })
 
