@@ -82,6 +82,19 @@ describe.skipIf(isMissing('chromium'))('the sequence figure', () => {
         .toSatisfy(({ x, width }) => x > 0 && x + width < PHONE_VIEWPORT.width)
   })
 
+  test('hides a label while scrolling crops it', async () => {
+    await show(1, PHONE_VIEWPORT)
+    const label = drawn('stale read')
+    await expect.poll(() => label.isVisible()).toBe(true)
+    const { x, width } = (await label.boundingBox())!
+    const scrollBy = (px: number) =>
+      page.getByRole('group').evaluate((scroller, left) => scroller.scrollBy(left, 0), px)
+    await scrollBy(x + width / 2 - PHONE_VIEWPORT.width)
+    await expect.poll(() => label.isVisible()).toBe(false)
+    await scrollBy(width)
+    await expect.poll(() => label.isVisible()).toBe(true)
+  })
+
   test('saves an SVG with its font and colours', async () => {
     const source = String(await save('svg'))
     expect(source).toContain('data:font/woff2;base64,')

@@ -362,10 +362,10 @@ export function SequenceDrawing({ layout, view, ownNode }: SequenceDrawingProps)
       </g>
       <g>
         {states.map(
-          ({ id, tone, label, box, labelBox }) =>
+          ({ id, tone, label, font, box, labelBox }) =>
             labelBox && (
               <g key={id} {...pinned(labelBox, Math.min(box.right, cursorX) - PADDING, layout.left)}>
-                <Text class={`seq-state-text seq-${tone}`} box={labelBox} text={label} />
+                <Text class={`seq-state-text seq-${tone}`} box={labelBox} text={label} font={font} />
               </g>
             ),
         )}

@@ -38,14 +38,39 @@ function Sentence({ diagram, atMs, text }: DiagramSentence & Pick<DiagramView, '
   )
 }
 
-/** Scrolls to the emphasized item that is painted last, or else to the end of what is uncovered. */
+/** The space that scrolling leaves beside the item that it must show, in the layout's units. */
+const FOCUS_MARGIN = 12
+
+/**
+ * Scrolls to the emphasized item that is painted last, and shows as much of the other emphasized items as fits beside
+ * it. Without any, it scrolls to the end of what is uncovered.
+ */
 function scrollToFocus(scroller: HTMLElement, layout: SequenceLayout, { untilMs }: DiagramView): void {
-  const item = [...scroller.querySelectorAll<SVGGraphicsElement>('.is-focus')].at(-1)
-  const { x, y, width } = item?.getBBox() ?? { x: cursorAt(layout, untilMs), y: 0, width: 0 }
+  const boxes = Array.from(scroller.querySelectorAll<SVGGraphicsElement>('.is-focus'), item => item.getBBox())
+  const last = boxes.at(-1) ?? { x: cursorAt(layout, untilMs), y: 0, width: 0 }
+  const edges = [last, ...boxes].flatMap(({ x, width }) => [x, x + width])
+  const visibleWidth = scroller.clientWidth / layout.scale - layout.left
+  const slack = Math.max(0, (visibleWidth - last.width) / 2 - FOCUS_MARGIN)
+  const lastCenter = last.x + last.width / 2
+  const center = clamp((Math.min(...edges) + Math.max(...edges)) / 2, lastCenter - slack, lastCenter + slack)
   scroller.scrollTo({
-    left: (x + (width - layout.left) / 2) * layout.scale - scroller.clientWidth / 2,
-    top: y * layout.scale - scroller.clientHeight / 2,
+    left: (center - visibleWidth / 2 - layout.left) * layout.scale,
+    top: last.y * layout.scale - scroller.clientHeight / 2,
   })
+}
+
+/** Marks the labels of which scrolling has left only a part in view, so that the style sheet hides them. */
+function markCroppedLabels(scroller: HTMLElement): void {
+  const edges = [
+    scroller.querySelector('.seq-gutter > rect')?.getBoundingClientRect().right ?? 0,
+    scroller.getBoundingClientRect().right,
+  ]
+  const labels = Array.from(scroller.querySelectorAll('.seq-label, .seq-pinned'), label => {
+    const boxes = Array.from(label.querySelectorAll('text'), text => text.getBoundingClientRect())
+    const isCropped = edges.some(x => boxes.some(({ left }) => left < x) && boxes.some(({ right }) => right > x))
+    return { label, isCropped }
+  })
+  for (const { label, isCropped } of labels) label.toggleAttribute('data-cropped', isCropped)
 }
 
 /**
@@ -84,6 +109,14 @@ export function SequenceFigure({
     if (scroller.current !== null && layout !== null) scrollToFocus(scroller.current, layout, view)
   }, [layout, untilMs, focus.join(), showsText])
 
+  const followScroll = (): void => {
+    if (scroller.current === null || layout === null) return
+    scroller.current.style.setProperty('--scrolled', `${scroller.current.scrollLeft / layout.scale}px`)
+    // A label with a control over it must stay visible.
+    if (renderControls === undefined) markCroppedLabels(scroller.current)
+  }
+  useLayoutEffect(followScroll, [layout, untilMs, focus.join(), showsText])
+
   const onKeyDown = (event: KeyboardEvent): void => {
     const last = sentences.length - 1
     const targets: Record<string, number> = {
@@ -111,9 +144,7 @@ export function SequenceFigure({
         aria-label={texts.instructions}
         onKeyDown={onKeyDown}
         onBlur={() => setSelection(-1)}
-        onScroll={({ currentTarget: { style, scrollLeft } }) =>
-          style.setProperty('--scrolled', `${scrollLeft / (layout?.scale ?? 1)}px`)
-        }
+        onScroll={followScroll}
       >
         {layout && (
           <div class="seq-canvas">

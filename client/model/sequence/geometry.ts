@@ -1,7 +1,7 @@
 // The sizes and the geometry that the layout and the drawing of a sequence diagram share. Lengths are in the units
 // of the figure's view box.
 
-import type { MessageArrow, RequestBar } from '#shared/sim/model/view/sequence.ts'
+import type { LaneState, MessageArrow, RequestBar } from '#shared/sim/model/view/sequence.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
 import { sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/sequence'
@@ -62,21 +62,18 @@ export const requestWidths = ({ client, label, reply }: RequestBar): Record<'cli
   reply: reply === null ? 0 : paddedWidth(reply),
 })
 
-/** Returns as much of a text as fits into a width, with an ellipsis if that is not all. Empty if too little fits. */
-export function truncateText(text: string, width: number): string {
-  if (textWidth(text) <= width) return text
-  for (let length = text.length - 1; length >= 2; length--) {
-    // A part of a number would read as another number.
-    if (/^\d[.,]?\d|^[.,]\d/.test(text.slice(length - 1))) continue
-    const start = text.slice(0, length).trimEnd()
-    if (textWidth(`${start}…`) > width) continue
-    // A leading counter or vector is shown whole or not at all, and is clearer without a scrap of the next word.
-    const [clock] = /^(\(\d+\)|\[[\d,]+])/.exec(text) ?? []
-    if (clock === undefined || /\p{L}{4}$/u.test(start)) return `${start}…`
-    const words = text.slice(0, Math.max(0, text.lastIndexOf(' ', length)))
-    return words.length > clock.length ? `${words}…` : textWidth(clock) <= width ? clock : ''
-  }
-  return ''
+/** The start of a label says something if it has a word of four letters, or a number. */
+const MEANINGFUL = /\p{L}{4}|\d/u
+
+/**
+ * Returns as many whole words of a state's label as fit into a width, with an ellipsis if that is not all. If those say
+ * nothing, it returns the short label, or else an empty text.
+ */
+export function truncateLabel({ label, shortLabel = '' }: Omit<LaneState, 'tone'>, width: number): string {
+  const starts = Array.from(label.matchAll(/[\p{L}\d)\]](?=[,:]? )/gu), ({ index }) => label.slice(0, index + 1))
+    .filter(start => MEANINGFUL.test(start) && start !== shortLabel)
+    .map(start => `${start}…`)
+  return [label, ...starts.toReversed(), shortLabel].find(text => textWidth(text) <= width) ?? ''
 }
 
 export interface TextBox {

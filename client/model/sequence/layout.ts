@@ -22,6 +22,7 @@ import type { PlacedTimerRun } from './timers.ts'
 import { arrowEndOf, endOfInstant, listDemands, spansOf } from './demands.ts'
 import {
   MARK_RADIUS,
+  FONT,
   LABEL_HEIGHT,
   PADDING,
   SMALL_FONT,
@@ -33,7 +34,7 @@ import {
   pointAlong,
   showsDelay,
   textWidth,
-  truncateText,
+  truncateLabel,
 } from './geometry.ts'
 import type { Segment, TextBox } from './geometry.ts'
 import { placeInBar, placeInGap, splitGap } from './labels.ts'
@@ -47,7 +48,7 @@ import type { TimeAxis } from './time-axis.ts'
 export interface PlacedLane {
   lane: Lane
   box: Bounds
-  states: readonly (LaneState & { fromMs: SimMs; box: Bounds; labelBox: Bounds | null })[]
+  states: readonly (LaneState & { fromMs: SimMs; box: Bounds; font: number; labelBox: Bounds | null })[]
   timerRuns: readonly PlacedTimerRun[]
 }
 
@@ -395,8 +396,14 @@ function placeItems(
         ) -
         PADDING -
         1
-      const label = isToScale ? truncateText(state.label, room) : state.label
-      return { ...state, label, box, labelBox: placeInBar(space, textWidth(label), box) }
+      // Smaller text with half the padding is better than a cut. An overview's text is small already.
+      const smallWidth = textWidth(state.label, SMALL_FONT)
+      if (isToScale && !isOverview && textWidth(state.label) > room && smallWidth <= room + PADDING / 2) {
+        const labelBox = placeInBar(space, smallWidth, { ...box, left: box.left - PADDING / 2 })
+        return { ...state, font: SMALL_FONT, box, labelBox }
+      }
+      const label = isToScale ? truncateLabel(state, room) : state.label
+      return { ...state, label, font: FONT, box, labelBox: placeInBar(space, textWidth(label), box) }
     }),
     timerRuns: placeTimers(lane, rows, axis, { ...space, lines: [...space.lines, ...requestLines] }),
   }))

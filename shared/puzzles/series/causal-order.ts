@@ -69,7 +69,8 @@ const labelsWith = (
     // A bar has room for the status or for the held operations. A wrong status matters most.
     const { label, tone }: LaneState =
       held.length === 0 || status.tone === 'strong' ? status : { label: holding, tone: 'rival' }
-    return { label: `${formatClock(counts)} ${label}`.trim(), tone }
+    const clock = formatClock(counts)
+    return { label: `${clock} ${label}`.trim(), shortLabel: clock, tone }
   },
   message: body =>
     body.kind === 'operation' ? `${nameOf(body.entry)} ${formatClock(countsOf(body.entry))}`.trim() : '',

@@ -4,7 +4,7 @@ import { formatAddress, parseAddress } from '#client/model/puzzle/address.ts'
 import { Attempt } from '#client/model/puzzle/attempt.ts'
 import type { Opening } from '#client/model/puzzle/attempt.ts'
 import { layoutSequence } from '#client/model/sequence/layout.ts'
-import { textWidth, truncateText } from '#client/model/sequence/geometry.ts'
+import { SMALL_FONT, textWidth, truncateLabel } from '#client/model/sequence/geometry.ts'
 import { encodeMove } from '#shared/puzzles/moves.ts'
 import type { MessageMove, NodeMove } from '#shared/puzzles/moves.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
@@ -185,17 +185,29 @@ test('an address holds a puzzle, its fix and an attack', () =>
     codes: [encodeMove(toC), encodeMove(partition)],
   }))
 
-test('a short bar never shows a part of a number', () =>
-  expect(truncateText('has $100 left', textWidth('has $10…'))).toBe('has $…'))
+test.each([
+  ['holds $100 now', 'holds $10…', 'holds…'],
+  ['leader, term 3', 'leader, te…', 'leader…'],
+  ['suspects B', 'suspe…', ''],
+  ['x=100', 'x=…', ''],
+  ['x = 1000', 'x = 1…', ''],
+])('the state "%s" keeps only whole words that say something in the room of "%s"', (label, room, shown) =>
+  expect(truncateLabel({ label }, textWidth(room))).toBe(shown),
+)
 
 test.each([
-  ['(2) holds ship', '(2) holds s…', '(2) holds…'],
-  ['(2) holds ship', '(2) h…', '(2)'],
-  ['[0,0,1] holds ship', '[0,0,1…', '[0,0,1]'],
-  ['[0,0,1] holds ship', '[0,…', ''],
-])('the state "%s" keeps whole words and a whole clock in the room of "%s"', (state, room, shown) =>
-  expect(truncateText(state, textWidth(room))).toBe(shown),
+  ['[0,0,1] holds s…', '[0,0,1] holds…'],
+  ['[0,0,1] h…', '[0,0,1]'],
+  ['[0,…', ''],
+])('a short label is shown whole or not at all in the room of "%s"', (room, shown) =>
+  expect(truncateLabel({ label: '[0,0,1] holds shipment', shortLabel: '[0,0,1]' }, textWidth(room))).toBe(shown),
 )
+
+test('a bar that is slightly too short for its state has smaller text', () => {
+  const { diagram } = drawAttack(gameWith('no-write-back'), [])
+  const [first] = layoutSequence(diagram, { width: 1366, height: 412 }).lanes[0]!.states
+  expect(first).toMatchObject({ label: 'x=100', font: SMALL_FONT, labelBox: expect.any(Object) as object })
+})
 
 test('an edit moves neither the lanes nor the time axis', () => {
   const frameOf = (...codes: string[]) => {

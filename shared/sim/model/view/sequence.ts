@@ -8,6 +8,8 @@ import type { MessageFamily, NodeId, SimMs } from '../types.ts'
 export interface LaneState {
   /** About 18 characters, such as "x = 507" or "leader, term 3". */
   label: string
+  /** The start of `label` that can stand alone in a short bar, such as a vector clock. */
+  shortLabel?: string
   /**
    * `idle`: an initial, old or passive state. `active`: a changed or busy one. `strong`: the state that the diagram is
    * about, such as being the leader. `rival`: one that competes with `active`, such as another value.
