@@ -13,6 +13,7 @@ import {
   alignmentOf,
   goalSpanOf,
   leaderEndOf,
+  liesOnOutline,
   placeGoalName,
   placeLabels,
   separateMarks,
@@ -93,15 +94,15 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
   const fontSizePx = areaRef.current === null ? 1 : Number.parseFloat(getComputedStyle(areaRef.current).fontSize)
   const area = { width: sizePx.width / fontSizePx, height: sizePx.height / fontSizePx }
 
-  const [left, right] = goalSpanOf(xMetric)
-  const [bottom, top] = goalSpanOf(yMetric)
   const goalName = points.some(({ verdict }) => verdict === 'unsafe') ? texts.plot.goalIfSafe : texts.plot.goal
-  const goal = {
-    left: left * area.width,
-    top: (1 - top) * area.height,
-    right: right * area.width,
-    bottom: (1 - bottom) * area.height,
+  const boxOfGoal = (x: GoalMetric, y: GoalMetric): Bounds => {
+    const [left, right] = goalSpanOf(x)
+    const [bottom, top] = goalSpanOf(y)
+    const { width, height } = area
+    return { left: left * width, top: (1 - top) * height, right: right * width, bottom: (1 - bottom) * height }
   }
+  const goal = boxOfGoal(xMetric, yMetric)
+  const frames = showsHarderGoal ? [goal, boxOfGoal(harderOf(xMetric), harderOf(yMetric))] : [goal]
 
   const exact = points.map(point => ({
     point,
@@ -127,7 +128,7 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
   const byPriority = placed.toReversed().toSorted((a, b) => isCurrent(b) - isCurrent(a))
   const nameBox = placeGoalName(goalName, goal, placed, area)
   const leaderCount = hasLeaders ? points.length : 1
-  const boxes = placeLabels(byPriority, area, nameBox ? [nameBox] : [], leaderCount)
+  const boxes = placeLabels(byPriority, area, nameBox ? [nameBox] : [], leaderCount, frames)
   // The first label is always drawn. If it covers the goal's name, the name is left out.
   const showsName = nameBox !== null && !(boxes[0] && overlaps(boxes[0], nameBox))
 
@@ -170,6 +171,7 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
                 <span
                   class={`challenge-plot-label is-${point.verdict}`}
                   data-emphasis={point.emphasis}
+                  data-on-outline={liesOnOutline(box, frames) || undefined}
                   style={{ ...styleOfBox(box), justifyItems: alignmentOf(box, x) }}
                 >
                   {lines.map((line, row) => (row === 0 ? <b>{line}</b> : <span>{line}</span>))}

@@ -153,16 +153,26 @@ function candidatesFor({ x, y, lines }: LabelledPoint, plot: Size, hasLeader: bo
   )
 }
 
+/** Returns whether the outline of one of the `frames` passes through a box. */
+export const liesOnOutline = (box: Bounds, frames: readonly Bounds[]): boolean =>
+  frames.some(
+    frame =>
+      overlaps(box, frame) &&
+      (box.left < frame.left || box.top < frame.top || box.right > frame.right || box.bottom > frame.bottom),
+  )
+
 /**
  * Returns a box for each point's label that covers no mark, obstacle or other label, or null if there is no room.
  * Earlier points choose first. The first always gets a box, which covers an obstacle rather than a mark. The first
- * `leaderCount` labels have a leader line, and may stand further away if that line crosses nothing.
+ * `leaderCount` labels have a leader line, and may stand further away if that line crosses nothing. A label avoids
+ * the outlines of `frames` if it can.
  */
 export function placeLabels(
   points: readonly LabelledPoint[],
   plot: Size,
   obstacles: readonly Bounds[] = [],
   leaderCount = 1,
+  frames: readonly Bounds[] = [],
 ): (Bounds | null)[] {
   const marks = points.map(boxOfMark)
   const taken = [...obstacles, ...marks]
@@ -179,7 +189,8 @@ export function placeLabels(
       (a, b) =>
         Number(a.coversMark) - Number(b.coversMark) ||
         a.coveredCount - b.coveredCount ||
-        Number(a.isMisleading) - Number(b.isMisleading),
+        Number(a.isMisleading) - Number(b.isMisleading) ||
+        Number(liesOnOutline(a.box, frames)) - Number(liesOnOutline(b.box, frames)),
     )
     if (best === undefined || (index > 0 && best.coveredCount > 0)) return null
     taken.push(...best.parts)

@@ -53,6 +53,11 @@ describe('placeLabels', () => {
     expect(box!.right).toBeLessThan(10)
   })
 
+  test("keeps a label off the goal's outline", () => {
+    const [box] = placeLabels([point(10, 10)], PLOT, [], 1, [{ left: 0, top: 0, right: 13, bottom: 20 }])
+    expect(box!.right).toBeLessThan(10)
+  })
+
   test('covers an obstacle rather than its own mark in a narrow plot', () => {
     const obstacles = [0, 12].map(top => ({ left: 0, top, right: 6, bottom: top + 8.5 }))
     const [box] = placeLabels([point(3, 10)], { width: 6, height: 20 }, obstacles)
