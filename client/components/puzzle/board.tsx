@@ -301,8 +301,8 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
               </>
             )}
             {run.isWon && attempt.merits === null && <Button onClick={() => attempt.clear()}>{texts.clear}</Button>}
-            <Button pressed={showsPanels} onClick={() => setShowsPanels(!showsPanels)}>
-              {texts.showRules}
+            <Button kind={showsPanels ? 'primary' : 'plain'} onClick={() => setShowsPanels(!showsPanels)}>
+              {showsPanels ? texts.closeRules : texts.showRules}
             </Button>
             <Button
               onClick={() => {

@@ -124,6 +124,13 @@ describe.skipIf(isMissing('chromium'))('the page of a puzzle', () => {
       expect(await isOnScreen(page.locator('.puzzle-outcome .button-primary'))).toBe(true)
     })
 
+    test('offers to close the rules', async () => {
+      const page = await openOnPhone('#puzzle=stale-read')
+      await page.getByRole('button', { name: texts.showRules }).tap()
+      await page.getByRole('button', { name: texts.closeRules }).tap()
+      await messageButton(page, TO_C).waitFor()
+    })
+
     test('says why an attack from a link earns no stars, beside the button that it names', async () => {
       const page = await openOnPhone(formatAddress(gcPause, gcPause.attack))
       await page.getByText(texts.borrowed).waitFor()
