@@ -18,7 +18,7 @@ export interface AttackRun {
   attack: Attack
   inputs: readonly Input[]
   facts: readonly Fact[]
-  /** The messages that are drawn. Those that cannot arrive before the end are left out. */
+  /** The messages that are drawn, including those that are still in flight at the end. */
   messages: readonly FactOf<'sent'>[]
   /** The end of the diagram: the puzzle's duration, or later if the verdict is only decided then. */
   endMs: SimMs
@@ -62,14 +62,11 @@ export const OVERTIME_MS = 20_000
 /** The time that a lengthened diagram shows after the verdict is decided. */
 export const END_MARGIN_MS = 1_000
 
-const canArriveBy = (setup: PuzzleSetup, { atMs, node, to }: FactOf<'sent'>, endMs: SimMs): boolean =>
-  atMs + latencyBetween(setup, node, to) <= endMs
-
 /**
  * Returns whether a drawn message can be attacked: it is due within the duration, and no partition stops it at once.
  */
-export const isAttackable = (setup: PuzzleSetup, sent: FactOf<'sent'>): boolean =>
-  sent.arrivals.length > 0 && canArriveBy(setup, sent, setup.durationMs)
+export const isAttackable = (setup: PuzzleSetup, { arrivals, atMs, node, to }: FactOf<'sent'>): boolean =>
+  arrivals.length > 0 && atMs + latencyBetween(setup, node, to) <= setup.durationMs
 
 /** Returns the content that a traitor sends in place of a message's own. */
 export const lieFor = (setup: PuzzleSetup, { body }: FactOf<'sent'>): FactOf<'sent'>['body'] =>
@@ -162,7 +159,7 @@ export class AttackedSimulation {
       attack: this.#attack.filter(move => this.#applied.has(move)),
       inputs: [...this.#inputs, { kind: 'end', atMs: endMs }],
       facts: [...this.facts],
-      messages: this.#messages.filter(sent => canArriveBy(this.#setup, sent, endMs)),
+      messages: this.#messages.filter(sent => sent.atMs < endMs),
       endMs,
       laterFacts: [],
       metAtMs: [...this.#metAtMs],

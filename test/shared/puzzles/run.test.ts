@@ -114,6 +114,11 @@ describe('the end of the diagram', () => {
   })
 })
 
+test('draws a reply that is still in flight at the end', () => {
+  const { messages } = drawAttack(gameWith('unclean-election'), []).diagram
+  expect(messages.at(-1)).toMatchObject({ from: 'C', to: 'A', label: 'ack', fate: 'in-flight' })
+})
+
 describe('a near miss', () => {
   const game = gameWith('gc-pause')
 
