@@ -97,25 +97,30 @@ function queueMarks(
   const slot = centredRect(queue.width, queue.height, { stroke: 'ink-3', dash: 'dashed' }, 8)
   const title = t.board.queue({ waiting: waitingCount(self), capacity: self.disk.queueCapacity })
   const titleFont = { ...strong(titlePx, options.fault === 'queue' ? 'fault' : 'ink'), anchor: 'start' } as const
-  // The first charge beyond the capacity stands at the entrance, and the title counts the others.
-  const waiting = self.memory.queue.slice(1, QUEUE_CAPACITY + 2).map((charge, index) => {
-    const isExcess = index === QUEUE_CAPACITY
-    const paint = isExcess && options.fault === 'queue' ? ENTRY_PAINT.faulty : CHARGE_PAINT
-    const at: Point = isExcess ? [queue.arrivalX, queue.y] : slotAt(index + 1)
-    return mark(keys[index + 1] ?? '', at, chargeShapes(charge, queue, paint, frame, t))
-  })
+  const [, ...charges] = self.memory.queue
+  const queued = (index: number, at: Point, paint: typeof ENTRY_PAINT.booked): BoardMark[] =>
+    charges
+      .slice(index, index + 1)
+      .map(charge => mark(keys[index + 1] ?? '', at, chargeShapes(charge, queue, paint, frame, t)))
+  const waiting = charges.slice(0, QUEUE_CAPACITY).flatMap((_, index) => queued(index, slotAt(index + 1), CHARGE_PAINT))
   const arrivals = self.inbox.filter(message => awaitsAdmission(self, message))
-  const arrival = arrivals.find(({ n }) => n === options.arrival) ?? arrivals[0]
+  const isOverfull = charges.length > QUEUE_CAPACITY
+  const arrival = arrivals.find(({ n }) => n === options.arrival) ?? (isOverfull ? undefined : arrivals[0])
+  const entranceAt: Point = [queue.arrivalX, queue.y]
+  // Unless the picture is about an arrival, the latest charge beyond the capacity stands at the entrance.
+  const excess = isOverfull
+    ? queued(charges.length - 1, entranceAt, options.fault === 'queue' ? ENTRY_PAINT.faulty : CHARGE_PAINT)
+    : []
   const entrance =
-    arrival?.body.kind === 'charge' && waiting.length <= QUEUE_CAPACITY
+    arrival?.body.kind === 'charge'
       ? [
           mark(
             `arrival ${arrival.n}`,
-            [queue.arrivalX, queue.y],
+            entranceAt,
             chargeShapes(arrival.body, queue, { ...ENTRY_PAINT.imagined, fill: 'stage' }, frame, t),
           ),
         ]
-      : []
+      : excess
   return [
     textMark('queue', [queue.firstX - queue.width / 2, queue.titleY], title, titleFont),
     ...Array.from({ length: QUEUE_CAPACITY }, (_, index) => mark(`slot ${index}`, slotAt(index + 1), [slot])).slice(
@@ -291,7 +296,7 @@ export function drawBank(self: Self, context: BoardContext<ExactlyOnceTypes>, t:
   return drawQueueAndLedger(self, context, { arrival: messageOnCard(context.situation)?.n }, t)
 }
 
-/** Draws the bank as it would be after an action. */
+/** Draws the bank as it would be after an action. A rejected charge stays at the entrance, and no other arrives. */
 export function drawOutcome(
   self: Self,
   action: Action,
@@ -302,11 +307,11 @@ export function drawOutcome(
   const after = cloneJson(self)
   const { disk, memory } = after
   const message = messageOfAction(after, action)
-  if (message !== undefined) message.handled = true
+  after.inbox = action.kind === 'reject' && message !== undefined ? [message] : []
   if (action.kind === 'enqueue' && message?.body.kind === 'charge') memory.queue.push(message.body)
   if (action.kind === 'book') disk.ledger.push(...memory.queue.slice(0, 1))
   if (action.kind === 'book' || action.kind === 'ack-duplicate') memory.queue.shift()
   if (action.kind === 'set-queue-capacity') disk.queueCapacity = action.queueCapacity
   memory.lastResponse = null
-  return drawQueueAndLedger(after, frame, options, t)
+  return drawQueueAndLedger(after, frame, { ...options, arrival: message?.n }, t)
 }

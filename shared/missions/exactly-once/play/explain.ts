@@ -68,7 +68,7 @@ function loadPanel(decision: Decision, frame: PictureContext, t: PlayText): Debr
   const { self, action, truth, mistake } = decision
   const { length } = bankQueue(truth)
   const workMs = length * self.timings.serviceTimeMs
-  const caption = t.debrief.load({ workMs, duplicates: duplicateCount(decision), count: length })
+  const caption = t.debrief.load({ workMs, duplicateMs: duplicateCount(decision) * self.timings.serviceTimeMs })
   if (!isBank(self)) {
     const stories: Story[] = [{ kind: length === 0 ? 'idle' : 'queued', entries: null }]
     const picture = {
@@ -80,7 +80,8 @@ function loadPanel(decision: Decision, frame: PictureContext, t: PlayText): Debr
     }
     return { board: drawStories(picture, frame, t), caption }
   }
-  if (action === 'nothing') return { board: drawQueueAndLedger(self, frame, {}, t), caption }
+  if (action === 'nothing')
+    return { board: drawQueueAndLedger(self, frame, { arrival: subjectOfDecision(decision).message?.n }, t), caption }
   const isOverloaded = mistake?.code === 'queueOverflow'
   const options = isOverloaded ? ({ note: t.pictures.overload, fault: 'queue' } as const) : {}
   return { board: drawOutcome(self, action, frame, options, t), caption }

@@ -144,4 +144,31 @@ describe('the bank', () => {
     const entry = boardOf(run('bank', [...steps, { act: { kind: 'book' } }])).marks.find(({ key }) => key === head.key)
     expect(entry?.at[1]).toBeGreaterThan(head.at[1])
   })
+
+  test.each([
+    ['reject', 6, 'c3-1'],
+    ['reject', 8, 'c3-1'],
+    ['enqueue', 8, 'c3-1'],
+    ['enqueue', 2, undefined],
+    ['nothing', 6, 'c3-1'],
+  ])('has no other charge at the entrance in the debrief of "%s" with %i waiting', (kind, waiting, shown) => {
+    const idle = run('bank', [])
+    const queue = Array.from({ length: waiting + 1 }, (_, n) => chargeOf(`c2-${n + 1}`))
+    const inbox = ['c1-1', 'c3-1', 'c4-1'].map((key, n) => ({
+      n,
+      from: 'B',
+      body: { kind: 'charge', ...chargeOf(key) },
+      atMs: 0,
+      handled: false,
+    }))
+    const self = { ...idle, inbox, memory: { ...idle.memory, queue } }
+    const situation = { key: 'c3-1', event: { on: 'message', message: inbox[1] } } as never
+    const action = kind === 'nothing' ? kind : { kind, message: 1 }
+    const truth = { nodes: [{ self, state: 'ok' as const }], link: () => 'open' as const }
+    const explanation = play.explain({ self, situation, action, mistake: null, violation: null, truth }, {})
+    const keysOnBoard = [explanation.truth, explanation.advice].flatMap(({ board }) => textsOf(board))
+    const entrance = explanation.truth.board.marks.filter(({ at: [x, y] }) => x < 50 && y > 50 && y < 130)
+    expect(textsOf({ summary: '', marks: entrance })[0]).toBe(shown)
+    expect(keysOnBoard.filter(text => ['c1-1', 'c4-1'].includes(text))).toEqual([])
+  })
 })
