@@ -205,13 +205,9 @@ export function explainDecision(
   const { self, truth } = reviewed
   const peer = subjectOf(reviewed)
   const cause = silenceCause(truth, peer, self.id)
-  const isSilent = (id: NodeId): boolean => silenceMs(self, id) >= self.timings.normalGapMs
   const causes = Object.fromEntries(
-    self.peers
-      .map(id => [id, silenceCause(truth, id, self.id)] as const)
-      .filter(([id, other]) => id === peer || (other === 'held' ? isSilent(id) : other !== 'open')),
+    self.peers.map(id => [id, silenceCause(truth, id, self.id)] as const).filter(([, other]) => !isReachable(other)),
   )
-  const presentLabels = Object.fromEntries(self.peers.map(id => [id, t.present[presentStateOf(reviewed, id)]]))
   const options: StripOptions = { ...context, focus: peer }
   const { decision, ifSound, saw, advice, advised, waitS, ...account } = accountOf(reviewed, peer, cause, t.debrief)
   const focusLabel = waitS === undefined ? undefined : t.board.waitFor({ seconds: waitS })
@@ -220,7 +216,7 @@ export function explainDecision(
     ifSound,
     saw: saw ?? describeKnowledge(self, peer, t.debrief),
     truth: {
-      board: drawStill(self, { ...options, causes, presentLabels }, t),
+      board: drawStill(self, { ...options, causes, isInstant: true }, t),
       caption: account.truth ?? actual[presentStateOf(reviewed, peer)]({ peer }),
     },
     // The advice is to suspect a peer that is running, or to trust one that has crashed.

@@ -14,9 +14,9 @@ export interface StripOptions extends PictureContext {
   /** The peer that the picture is about. */
   focus: NodeId | null
   causes?: { readonly [peer: NodeId]: Cause }
-  /** Replaces the labels of causes that are known to hold only now. Their silences are then not drawn as faulty. */
-  presentLabels?: { readonly [peer: NodeId]: string }
-  /** Replaces the label on the silence of `focus`. */
+  /** Set if the causes are known to hold only now. They then mark the nodes, and no silence is labelled or hatched. */
+  isInstant?: boolean
+  /** Replaces the label on the silence of `focus`. It is omitted if it would cover a heartbeat. */
   focusLabel?: string | undefined
 }
 

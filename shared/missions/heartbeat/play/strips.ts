@@ -98,7 +98,7 @@ function drawBackground(self: Self, peer: NodeId, layout: Layout, options: Strip
   const band = (ageMs: number, inset: number, paint: Parameters<typeof rect>[3]): Shape =>
     rect([xOf(ageMs) - now, inset - stripHeight / 2], now - xOf(ageMs), stripHeight - 2 * inset, paint)
   const silentMs = 1_000 * wholeSeconds(silenceMs(self, peer))
-  const isFaulty = (options.causes?.[peer] ?? 'open') !== 'open' && options.presentLabels === undefined
+  const isFaulty = (options.causes?.[peer] ?? 'open') !== 'open' && options.isInstant !== true
   const silence = band(silentMs, 2, { fill: isFaulty ? 'hatch' : 'dots' })
   return [
     mark(`strip ${peer}`, at, [
@@ -131,6 +131,7 @@ function drawHeartbeatNumbers(self: Self, peer: NodeId, { labelPx, left, now, xO
 
 /** Labels a silence with its cause if that is given, and otherwise with its length once that is no longer normal. */
 function drawSilenceLabel(self: Self, peer: NodeId, layout: Layout, options: StripOptions, t: PlayText): BoardMark[] {
+  if (options.isInstant === true) return drawHeartbeatNumbers(self, peer, layout, t)
   const { labelPx, now } = layout
   const cause = options.causes?.[peer]
   const place = (content: string, shapes: Shape[]): BoardMark[] => {
@@ -145,12 +146,15 @@ function drawSilenceLabel(self: Self, peer: NodeId, layout: Layout, options: Str
   }
   if (cause !== undefined) {
     const color = cause === 'open' ? 'ink' : 'fault'
-    const label = options.presentLabels?.[peer] ?? t.causes[cause]
+    const label = t.causes[cause]
     return place(label, pill(label, labelPx, 'ground', color, color))
   }
   const isFocus = peer === options.focus
-  if (isFocus && options.focusLabel !== undefined)
-    return place(options.focusLabel, pill(options.focusLabel, labelPx, 'accent', 'on-accent'))
+  const { focusLabel } = options
+  if (isFocus && focusLabel !== undefined) {
+    const hasRoom = now - layout.xOf(silenceMs(self, peer)) >= estimateTextWidth(focusLabel, labelPx) + 2 * labelPx
+    return hasRoom ? place(focusLabel, pill(focusLabel, labelPx, 'accent', 'on-accent')) : []
+  }
   const numbers = drawHeartbeatNumbers(self, peer, layout, t)
   if (numbers.length > 0 || (!isFocus && silenceMs(self, peer) < self.timings.normalGapMs)) return numbers
   if (silenceMs(self, peer) <= self.timings.heartbeatIntervalMs) return []
@@ -203,7 +207,7 @@ function drawPeerTimeouts(self: Self, { xOf, yOf, labelPx }: Layout, { size }: S
     const label = size.isCompact ? t.board.duration({ seconds }) : t.board.timeout({ seconds: String(seconds) })
     return mark(
       `timeout label ${peer}`,
-      [xOf(timeoutMsFor(self, peer)), yOf(peer) - (size.isCompact ? 14 : 24)],
+      [xOf(timeoutMsFor(self, peer)), yOf(peer) - (size.isCompact ? 18 : 24)],
       [
         centredRect(estimateTextWidth(label, labelPx) + 6, labelPx + 2, { fill: 'accent' }, 4),
         text([0, 0], label, strong(labelPx, 'on-accent')),
@@ -252,7 +256,7 @@ export function drawStrips(
   timeoutMarks: readonly BoardMark[],
   t: PlayText,
 ): Board {
-  const { size, causes, presentLabels, focus } = options
+  const { size, causes, focus } = options
   const { now, top, bottom, labelPx } = layout
   const describe = (peer: NodeId): string =>
     t.board.describePeer({
@@ -260,7 +264,7 @@ export function drawStrips(
       peer,
       silenceS: wholeSeconds(silenceMs(self, peer)),
       timeoutS: wholeSeconds(timeoutMsFor(self, peer)),
-    }) + (causes?.[peer] === undefined ? '' : ` ${peer}: ${presentLabels?.[peer] ?? t.causes[causes[peer]]}.`)
+    }) + (causes?.[peer] === undefined ? '' : ` ${peer}: ${t.causes[causes[peer]]}.`)
   const numbers = focus === null ? null : heartbeatNumbersOf(self, focus)
   return {
     summary: [

@@ -244,9 +244,19 @@ describe('the picture of what was true', () => {
     const self = after(...silenceOfB(33))
     const { board, caption } = truthOf(self)
     expect(board.marks.find(({ key }) => key === 'silence B')?.shapes).toMatchObject([{ fill: 'dots' }])
-    expect(textsOf(board)).toContain('delayed now')
     expect(caption).toMatch(/^At that moment, node B was running/)
     expect(truthOf(self, undefined, spanishMissions['heartbeat']).caption).toMatch(/^En ese momento/)
+  })
+
+  test.each([2, 12, 19, 33])('has no label on the strip of a peer that has been silent for %i s', seconds => {
+    const { marks } = truthOf(after(from('B', 4), { afterMs: 6_000 }, ...silenceOfB(seconds))).board
+    const [nowX, rowY] = marks.find(({ key }) => key === 'strip B')!.at
+    expect(textsOf({ summary: '', marks: marks.filter(({ at: [x, y] }) => x < nowX && y === rowY) })).toEqual([])
+  })
+
+  test('numbers the heartbeats that decide whether to trust a suspect', () => {
+    const { board } = truthOf(after(...silenceOfB(20), suspect('B'), from('B', 4)))
+    expect(textsOf(board)).toEqual(expect.arrayContaining(['#5', '#4']))
   })
 
   test('tells of a restart only if it followed the last heartbeat', () => {
@@ -259,15 +269,22 @@ describe('the picture of what was true', () => {
 test.each([2, 8, 12, 15, 20, 30])('the label of a cause leaves the last heartbeat visible after %i s', seconds => {
   const heard = after(from('B', 1))
   const self = { ...heard, clockMs: heard.clockMs + seconds * 1_000 }
-  const label = texts.play.present.open
+  const label = texts.play.causes.open
   const options = {
     size: COMPACT_BOARD,
     names: {},
     focus: 'B',
     causes: { B: 'open' },
-    presentLabels: { B: label },
   } as const
   const { marks } = drawStill(self, options, texts.play)
   const xOf = (prefix: string): number => marks.findLast(({ key }) => key.startsWith(prefix))!.at[0]
   expect(Math.abs(xOf('silence label B') - xOf('heartbeat B'))).toBeGreaterThan(estimateTextWidth(label, 13) / 2 + 10)
+})
+
+test.each([
+  [12, false],
+  [19, true],
+])('the advice to wait is drawn only if it covers no heartbeat: after %i s, %s', (seconds, isDrawn) => {
+  const options = { size: COMPACT_BOARD, names: {}, focus: 'B', focusLabel: 'wait 8+ s' }
+  expect(textsOf(drawStill(after(...silenceOfB(seconds)), options, texts.play)).includes('wait 8+ s')).toBe(isDrawn)
 })
