@@ -1,5 +1,5 @@
 // The space-time diagram of `logical-clocks`: one lane per node, with Lamport time from left to right. Hexagons are
-// operations, and dots are the events at which they were delivered.
+// operations, and dots are the events at which the own node delivered them.
 
 import type { PlayText } from '#text/missions/logical-clocks'
 import type { NodeId } from '../../../sim/model/types.ts'
@@ -165,7 +165,7 @@ function laneMarks({ diagram, layout, placed }: Scene, context: PictureContext, 
   })
 }
 
-/** The message that carried `source` to the lane `origin`. `target` is the first operation there that follows it. */
+/** An arrow from `source` to the lane `origin`. `target` is the first operation there that follows it. */
 interface Arrival {
   source: Placed
   origin: NodeId
@@ -174,9 +174,8 @@ interface Arrival {
 }
 
 /**
- * Returns the messages that reached one lane. The node knows when it delivered an operation itself. Of a peer it knows
- * only between which two operations that was, so it draws the last delivery one tick before the next operation, and the
- * others as early as possible. Messages that others imply are omitted.
+ * Returns the arrows that end on one lane. The node knows when it delivered an operation itself. Timestamps do not say
+ * when a peer did, so that arrow ends at the first operation that follows, and is omitted if others imply it.
  */
 function arrivalsAt(origin: NodeId, { diagram, columns, placed }: Scene): Arrival[] {
   const precedes = (a: Placed, b: Placed): boolean =>
@@ -185,21 +184,13 @@ function arrivalsAt(origin: NodeId, { diagram, columns, placed }: Scene): Arriva
   const byColumn = placed.toSorted((a, b) => a.column - b.column)
   const onLane = byColumn.filter(event => event.origin === origin)
   const arrivals: Arrival[] = []
-  const isFree = (column: number): boolean => ![...onLane, ...arrivals].some(other => other.column === column)
-  const estimateColumn = (source: Placed, target: Placed): number => {
-    const previous = onLane.findLast(({ column }) => column < target.column)
-    const earliest = Math.max(source.column, previous?.column ?? -1) + 1
-    if (earliest >= target.column) return target.column
-    const between = Array.from({ length: target.column - earliest }, (_, n) => earliest + n)
-    return (isFree(target.column - 1) ? undefined : between.find(isFree)) ?? target.column - 1
-  }
   for (const source of byColumn.filter(event => event.origin !== origin).toReversed()) {
     const target = onLane.find(event => precedes(source, event))
     const delivery = origin === diagram.ownId ? diagram.deliveries.find(({ id }) => id === source.key) : undefined
     const knownColumn = columns.indexOf(delivery?.clock ?? -1)
     if (knownColumn >= 0) arrivals.push({ source, origin, column: knownColumn, target })
     else if (target !== undefined && !placed.some(via => precedes(source, via) && precedes(via, target)))
-      arrivals.push({ source, origin, column: estimateColumn(source, target), target })
+      arrivals.push({ source, origin, column: target.column, target })
   }
   return arrivals
 }
@@ -227,13 +218,14 @@ function relevantArrivals(arrivals: readonly Arrival[], { picked, ownId }: Diagr
   const connects = ({ source, origin, target }: Arrival): boolean =>
     (isPicked(source) && picked.some(other => other.origin === origin)) ||
     (picked.some(first => isAtOrBefore(first, source.entry)) && picked.some(last => isAtOrBefore(target?.entry, last)))
-  const isLastBeforePicked = ({ target, column }: Arrival): boolean =>
-    isPicked(target) && !arrivals.some(other => other.target === target && other.column > column)
+  const latestFirst = arrivals.toSorted((a, b) => b.column - a.column || b.source.column - a.source.column)
+  const isLastBeforePicked = (arrival: Arrival): boolean =>
+    isPicked(arrival.target) && latestFirst.find(({ target }) => target === arrival.target) === arrival
   return arrivals.filter(arrival => connects(arrival) || isLastBeforePicked(arrival))
 }
 
 /**
- * Returns the arrows of messages, and a dot for each delivery. The causal past of the picked operations is coloured.
+ * Returns the arrows of messages, and a dot for each own delivery. The picked operations' causal past is coloured.
  */
 function messageMarks(scene: Scene): BoardMark[] {
   const { diagram, layout, placed, pointOf } = scene
@@ -259,7 +251,7 @@ function messageMarks(scene: Scene): BoardMark[] {
       ...(source.entry === undefined && { dash: 'dashed' as const }),
     } as const
     const hasDot = !placed.some(other => other.origin === origin && other.column === column)
-    const dot = circle([0, 0], dotPx, { fill: origin === diagram.ownId ? 'accent-ink' : color })
+    const dot = circle([0, 0], dotPx, { fill: 'accent-ink' })
     const marginsPx = [eventPx * 0.6, hasDot ? dotPx + 2 : eventPx * 0.85] as const
     return [
       ...(relevant.includes(arrival)
@@ -354,7 +346,11 @@ function answerMarks(scene: Scene, t: PlayText): BoardMark[] {
     const ends = answer.relation === 'before' ? { from: first, to: second } : { from: second, to: first }
     const marginsPx = [eventPx * 0.5, eventPx * 0.75] as const
     const claimPaint = { ...paint, strokeWidth: paint.strokeWidth / 2, dash: 'dashed' } as const
-    return [arrowMark('answer', { ...ends, marginsPx, ...limitsOf(scene) }, answer.isClaim ? claimPaint : paint)]
+    const route = { ...ends, marginsPx, ...limitsOf(scene) }
+    if (answer.isClaim !== true) return [arrowMark('answer', route, paint)]
+    // A claim bends, because a straight arrow may already join the two operations.
+    const middle = { at: [(first[0] + second[0]) / 2, (first[1] + second[1]) / 2], clearancePx: eventPx / 2 } as const
+    return [arrowMark('answer', { ...route, obstacles: [...route.obstacles, middle] }, claimPaint)]
   }
   const [dx, dy] = [(second[0] - first[0]) / 2, (second[1] - first[1]) / 2]
   // The label stands between two lanes, where no operation covers it, and clear of the nodes.
@@ -389,8 +385,8 @@ export function diagramMarks(diagram: Diagram, layout: Layout, context: PictureC
       extent: [layout.nodeX + 20, layout.size.width - 4],
     }),
     ...laneMarks(scene, context, t),
-    ...gapLabelMarks(scene, t),
     ...messageMarks(scene),
+    ...gapLabelMarks(scene, t),
     ...holdBackMarks(scene, t),
     ...claimLabelMarks(scene, t),
     ...answerMarks(scene, t),
@@ -428,7 +424,10 @@ function curve([x0, y0]: Point, [x1, y1]: Point, bendPx: number): Point[] {
   })
 }
 
-/** Returns the smallest bend that avoids the obstacles, or else the one that stays farthest from them. */
+/**
+ * Returns the smallest bend that avoids the obstacles, or else the one that stays farthest from them. No part of an
+ * arrow to a later time runs backwards.
+ */
 function bendPxOf({ from, to, obstacles, rangeY: [top, bottom] }: ArrowRoute): number {
   const others = obstacles.filter(({ at }) => distance(at, from) > 0 && distance(at, to) > 0)
   const unitPx = Math.max(0, ...others.map(({ clearancePx }) => clearancePx))
@@ -436,6 +435,7 @@ function bendPxOf({ from, to, obstacles, rangeY: [top, bottom] }: ArrowRoute): n
   for (const bendPx of BENDS.map(bend => bend * unitPx)) {
     const points = curve(from, to, bendPx)
     if (points.some(([, y]) => y < top || y > bottom)) continue
+    if (from[0] < to[0] && points.some(([x]) => x < from[0] || x > to[0] + 0.5)) continue
     const room = Math.min(
       ...others.map(({ at, clearancePx }) => Math.min(...points.map(point => distance(point, at))) / clearancePx),
     )

@@ -99,6 +99,14 @@ function describeDelivery({ action }: Decision, { id }: Entry, cause: Entry | un
   return cause === undefined ? t.debrief.delivered({ id }) : t.debrief.deliveredEarly({ id, cause: cause.id })
 }
 
+/** The number of missing dependencies that a caption has room to name. */
+const NAMED_CAUSES_MAX = 4
+
+const describeMissing = ({ id }: Entry, missing: readonly Entry[], { debrief }: PlayText): string =>
+  missing.length > NAMED_CAUSES_MAX
+    ? debrief.dependedOnMany({ id, count: missing.length })
+    : debrief.dependedOn({ id, causes: missing.map(cause => cause.id) })
+
 function explainDelivery(decision: Decision, entry: Entry, t: PlayText): Draft {
   const { self } = decision
   const { debrief } = t
@@ -115,7 +123,7 @@ function explainDelivery(decision: Decision, entry: Entry, t: PlayText): Draft {
     return {
       ...headline,
       saw,
-      truth: [{ ...truth, picked: [cause, entry] }, debrief.dependedOn({ id: entry.id, cause: cause.id })],
+      truth: [{ ...truth, picked: [cause, entry] }, describeMissing(entry, missing, t)],
       advice: [comparisonPicture(delivered, [cause, entry], t), debrief.holdBackAdvice({ id: entry.id })],
     }
   return {

@@ -138,6 +138,18 @@ describe('the board', () => {
     expect(arrows.filter(key => !key.endsWith('dot') && !key.endsWith('to A'))).toEqual(['message C1 to D'])
   })
 
+  test('ends an arrow to a peer at its operation, because the time of the delivery is unknown', () => {
+    // D delivered C1 at some time from 2 to 5.
+    const late = entry('D1', [6, 0, 0, 1, 5, 0], { dependencies: [0, 0, 1, 0, 0] })
+    const { marks } = boardOf(after(arrives(C1), arrives(late), COMPARE))
+    const [arrow, ...dots] = marks.filter(({ key }) => key.startsWith('message C1 to D'))
+    const tipX = Math.max(
+      ...arrow!.shapes.flatMap(shape => (shape.kind === 'path' ? shape.points.map(([x]) => x) : [])),
+    )
+    expect(dots).toEqual([])
+    expect(arrow!.at[0] + tipX).toBeGreaterThan(marks.find(({ key }) => key === 'time 5')!.at[0])
+  })
+
   test('shows the signs for the first question, and later only after the answer', () => {
     const answer = (request: number): ScriptStep => ({ act: { kind: 'answer', request, relation: 'before' } as never })
     const steps = [arrives(B1), arrives(C1), arrives(D1), COMPARE, answer(1), COMPARE, answer(2)]
@@ -171,6 +183,14 @@ describe('the board', () => {
     expect(heightOf(0)).toBeGreaterThanOrEqual(30)
     expect(heightOf(50)).toBe(0)
   })
+
+  test('does not bend an arrow backwards in time to avoid two adjacent events', () => {
+    const obstacles = [0, 41].map(x => ({ at: [x, 38] as const, clearancePx: 19 }))
+    const route = { from: [0, 0], to: [41, 76], marginsPx: [0, 0], obstacles, rangeY: [-100, 200] } as const
+    const [line] = arrowMark('arrow', route, { stroke: 'ink', strokeWidth: 2 }).shapes
+    const xs = line?.kind === 'path' ? line.points.map(([x]) => x) : [1, 0]
+    expect(xs).toEqual(xs.toSorted((a, b) => a - b))
+  })
 })
 
 describe('the debrief', () => {
@@ -199,6 +219,20 @@ describe('the debrief', () => {
       'You held back C1. That helps to keep cause before effect.',
       'You held back C1. That was safe, but it can delay or fail requests.',
     ])
+  })
+
+  test.each([
+    [2, 'C1 **needed B1 and B2**, which you had not delivered.'],
+    [5, 'C1 **needed 5 operations** that you had not delivered.'],
+  ])('accounts for all %i missing dependencies', (count, caption) => {
+    const log = Array.from({ length: count }, (_, n) => entry(`B${n + 1}`, [n + 1, 0, n + 1, 0]))
+    const early = entry('C1', [count + 2, 0, count, count + 1], { dependencies: [0, count, 0] })
+    const self = node({ inbox: [operationMessage(1, 'C', early)] })
+    const nodes = [self, node({ id: 'B', log })].map(one => ({ self: one, state: 'ok' as const }))
+    const truth = { nodes, link: () => 'open' as const }
+    const situation = play.situations(self, 'L1')[0]!
+    const decision = { self, situation, action: 'nothing', mistake: null, violation: null, truth } as const
+    expect(play.explain(decision, {}).truth.caption).toBe(caption)
   })
 
   test('quotes a wrong answer', () => {
