@@ -96,7 +96,7 @@ describe('election', () => {
         "Node A became the leader of term 2 with the votes of A, B and D.",
         "The partition dropped the “heartbeat” message from node A to node E.",
         "Node E served a client without a lease.",
-        "Node E still led term 1, but its lease had expired 49 s earlier: no majority had answered a recent heartbeat.",
+        "Node E led term 1 without a valid lease: no majority had answered a recent heartbeat.",
         "Node E served a client although no majority had answered its recent heartbeats.",
         "Node E served a client in term 1, after node A had served one in term 2.",
         "**Wait** until a majority gives you a lease, or you hear a new leader.",
@@ -109,7 +109,7 @@ describe('election', () => {
       [
         "The partition dropped the “heartbeat” message from node E to node A.",
         "Node A became the leader of term 2 with the votes of A, B and D.",
-        "Node E still led term 1, but its lease had expired 64 s earlier: no majority had answered a recent heartbeat.",
+        "Node E led term 1 without a valid lease: no majority had answered a recent heartbeat.",
         "Node E kept its client waiting, because a leader serves only while it holds a lease.",
         "Every lease expires before another leader can be elected, so two leaders never serve at the same time.",
       ]

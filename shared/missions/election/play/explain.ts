@@ -228,7 +228,7 @@ function describeLease(self: Self, { saw: t }: DebriefText): string {
   if (expiresAtMs === null) return t.noLease
   return holdsLease(self)
     ? t.leaseLeft({ ms: expiresAtMs - self.clockMs })
-    : t.leaseExpired({ ms: self.clockMs - expiresAtMs })
+    : t.staleAcks({ ms: self.clockMs - expiresAtMs + self.timings.leaseMs })
 }
 
 function describeLeader(self: Self, { saw: t }: DebriefText): string {

@@ -18,7 +18,7 @@ import type { ElectionTypes, Self } from '../state.ts'
 type Text = StoryText & { raft: RaftText['story'] }
 type ElectionIncident = IncidentContext<ElectionTypes>
 
-/** Returns how long ago a leader's lease expired. Returns null if it is valid, or if the leader has had none. */
+/** Returns for how long the acks of a majority have been too old for a lease. Null with a lease, or without them. */
 function expiredForMs(self: Self): number | null {
   const expiresAtMs = leaseExpiresAtMs(self)
   return !isLeader(self) || expiresAtMs === null || holdsLease(self) ? null : self.clockMs - expiresAtMs
@@ -43,8 +43,7 @@ function describeRole(self: Self, { knowledge: t, raft }: Text): string {
   const { id: node, disk, memory, clockMs, peers } = self
   const { leader, votes, restartedAtMs } = memory
   const values = { node, term: disk.term }
-  const ms = expiredForMs(self)
-  if (ms !== null) return t.leaseExpired({ ...values, ms })
+  if (expiredForMs(self) !== null) return t.leaseExpired(values)
   if (isLeader(self)) return t.leader({ ...values, hasLease: holdsLease(self) })
   if (isCandidate(self))
     return raft.candidate({ ...values, voters: votes.toSorted(), count: votes.length, nodes: peers.length + 1 })

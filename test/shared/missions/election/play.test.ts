@@ -12,6 +12,7 @@ import type { GlobalState } from '#shared/sim/model/view/screen.ts'
 import { texts } from '#text/missions/election'
 import { textsOf } from '../board-errors.ts'
 import { measurePace } from '../pace.ts'
+import { explainOptions } from '../play-samples.ts'
 import { nodeA } from './node.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 
@@ -43,6 +44,26 @@ test('a candidate may wait only until it has a majority or its timeout expires',
   expect(allowedOptions(after(...twoVotes))).toContain('wait')
   expect(allowedOptions(after(...twoVotes, vote('C')))).toEqual(['become-leader'])
   expect(allowedOptions(after(...twoVotes, { afterMs: 19_000 }))).toEqual(['start-election'])
+})
+
+test('no text says that a lease expired if the answers to the heartbeats came too late to give one', () => {
+  const ack = (from: string): Step => ({ from, message: { kind: 'heartbeat-ack', term: 1, seq: 1 } })
+  const elected: Step[] = [
+    { act: { kind: 'start-election' } },
+    vote('B'),
+    vote('C'),
+    { act: { kind: 'become-leader' } },
+  ]
+  const self = after(...elected, { afterMs: 16_000 }, ack('B'), ack('C'), { request: { kind: 'request', id: 1 } })
+  const truth: GlobalState = { nodes: [{ self, state: 'ok' }], link: () => 'open' }
+  const debrief = JSON.stringify(
+    explainOptions(mission, { self, truth, situations: situationsOf(mission, 'L2', self) } as never),
+  )
+  const incident = { facts: [], node: 'A', decision: { kind: 'acted', n: 0, message: null }, mistake: null } as never
+  const story = election.story.describeKnowledge(self, incident)
+  expect(debrief).toContain(texts.play.debrief.saw.staleAcks({ ms: 16_000 }))
+  expect(story).toContain('without a valid lease')
+  expect(`${debrief} ${story} ${boardOf(self).summary}`).not.toMatch(/expired/i)
 })
 
 test('a redirect is right only to the leader that the node heard', () => {
