@@ -191,7 +191,8 @@ function describeProof(self: Self, t: StatusText): string {
   if (movesOf(self).accused === null) return t.testSuspects
   const [first, ...others] = self.peers.filter(peer => couldBeTraitor(self, peer))
   if (first === undefined) return t.unexplained
-  return others.length === 0 ? t.proven({ node: first }) : t.unproven
+  if (others.length > 0) return t.unproven
+  return t[voteFrom(self, first).status === 'missing' ? 'provenBySilence' : 'proven']({ node: first })
 }
 
 /** Says what a loyal general lacks before it decides. That may be only its own move. */

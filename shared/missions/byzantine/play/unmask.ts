@@ -17,6 +17,8 @@ interface Battle {
   number: number
   traitors: NodeId[]
   decisions: { [node: NodeId]: Order }
+  /** The generals whose decision no person made. */
+  automatic: NodeId[]
   accusations: { [node: NodeId]: string }
   /** Whether agreement or validity was violated. */
   isSplit: boolean
@@ -31,11 +33,13 @@ function battlesOf(facts: readonly Fact<ByzantineTypes>[]): Battle[] {
   for (const fact of facts) {
     if (fact.kind === 'secret-roles') {
       const traitors = Object.keys(fact.roles)
-      battles.push({ number: fact.period, traitors, decisions: {}, accusations: {}, isSplit: false })
+      battles.push({ number: fact.period, traitors, decisions: {}, automatic: [], accusations: {}, isSplit: false })
     }
     const battle = battles.at(-1)
     if (battle === undefined) continue
     if (fact.kind === 'replied' && fact.reply.kind === 'decision') battle.decisions[fact.node] = fact.reply.order
+    if (fact.kind === 'acted' && fact.action.kind === 'decide' && (fact.isAutomatic || fact.rule !== null))
+      battle.automatic.push(fact.node)
     if (fact.kind === 'acted' && fact.action.kind === 'accuse') battle.accusations[fact.node] = fact.action.suspect
     if (fact.kind === 'violated' && fact.severity === 'severe') battle.isSplit = true
   }
@@ -133,6 +137,10 @@ export function unmask(facts: readonly Fact<ByzantineTypes>[], context: Illustra
     .map(node => shortenName(names[node], 12) || node)
   const accused = battles.filter(({ accusations }) => (accusations[ownNode] ?? NOBODY) !== NOBODY)
   const hits = accused.filter(({ accusations, traitors }) => traitors.includes(accusations[ownNode] ?? NOBODY))
+  const automatic = battles
+    .slice(-gridOf(context.size, nodes.length, battles.length).columnCount)
+    .filter(battle => battle.automatic.includes(ownNode) && !battle.traitors.includes(ownNode))
+    .map(({ number }) => String(number))
   const summary = battles
     .map(({ number, traitors, isSplit }) => t.summary({ battle: number, traitors, isSplit }))
     .join(' ')
@@ -140,7 +148,11 @@ export function unmask(facts: readonly Fact<ByzantineTypes>[], context: Illustra
     headline: wins === 0 ? t.nobodyWon : t.bestTraitors({ nameCount: winners.length, names: winners, wins }),
     board: { summary, marks: drawTable(battles, ranking, context, t) },
     notes: [
-      `${t.legend}${accused.length === 0 ? '' : ` ${t.accusations({ hits: hits.length, count: accused.length })}`}`,
+      [
+        t.legend,
+        ...(automatic.length === 0 ? [] : [t.automatic({ battles: automatic, count: automatic.length })]),
+        ...(accused.length === 0 ? [] : [t.accusations({ hits: hits.length, count: accused.length })]),
+      ].join(' '),
       wins === 0 && nodes.length > 3 ? t.outvoted : t.bound,
     ],
   }

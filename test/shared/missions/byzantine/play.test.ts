@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { judgeUnprompted } from '#shared/analysis/decisions/judge-move.ts'
 import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { groundTruthOf } from '#shared/review/moments/truth.ts'
 import { draftOf, isHonest, planOf, withNextLie } from '#shared/missions/byzantine/lies.ts'
 import { canAccuse } from '#shared/missions/byzantine/protocol.ts'
-import { commanderOf, isCommander, isTraitor, notesOf } from '#shared/missions/byzantine/state.ts'
-import { provenTraitorOf } from '#shared/missions/byzantine/votes.ts'
+import { commanderOf, isCommander, isTraitor, movesOf, notesOf, SCHEDULE } from '#shared/missions/byzantine/state.ts'
+import { provenTraitorOf, voteFrom } from '#shared/missions/byzantine/votes.ts'
 import type { Self } from '#shared/missions/byzantine/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { withStartPosition } from '#shared/recording/play-headless.ts'
@@ -63,6 +64,22 @@ describe('the traitor', tierOf(mission), () => {
       runDecisionCards(mission, { ...SELF_PACED, seed, strategy })
       expect([...met].toSorted()).toEqual(['commander', 'other answer', 'overruled'])
     }
+  })
+
+  test('is named for its silence if it missed the deadline, because the votes that arrived may all agree', () => {
+    const notes = new Set<string>()
+    const strategy: Strategy = turn => {
+      const self = turn.self as Self
+      const node = canAccuse(self) ? provenTraitorOf(self) : undefined
+      if (node !== undefined) {
+        const moves = { ...movesOf(self), decision: 'attack', accused: node } as const
+        const { note } = mission.play.idleStatus({ ...self, disk: { ...self.disk, moves } }, null)
+        notes.add(`${voteFrom(self, node).status} ${note === texts.play.status.provenBySilence({ node })}`)
+      }
+      return answerCorrectly(turn)
+    }
+    for (const seed of seedsUpTo(3)) runDecisionCards(mission, { ...SELF_PACED, seed, strategy })
+    expect([...notes].toSorted()).toEqual(['counted false', 'missing true'])
   })
 
   test('chooses its own lies in every battle of a self-paced round, and time stands still while it drafts them', () => {
@@ -317,7 +334,24 @@ describe('the unmasking', tierOf(mission), () => {
     const draws = facts.filter(fact => fact.kind === 'secret-roles')
     expect(headline).toBe(texts.play.unmask.nobodyWon)
     expect(board.summary).toBe(
-      draws.map(({ period, roles }) => `In battle ${period}, ${Object.keys(roles).join()} lied and lost.`).join(' '),
+      draws
+        .map(({ period, roles }) => `In battle ${period}, ${Object.keys(roles).join()} betrayed the others and lost.`)
+        .join(' '),
+    )
+  })
+
+  test('says which battles the node decided for a student who had mastered the question', () => {
+    const options = { stage: 'unguided', isSolo: true, isSelfPaced: true, seed: 1 } as const
+    const { facts } = runToCompletion(computeResultInSteps(playDecisionCards(mission, options), mission)).trace
+    const own = facts.filter(fact => fact.kind === 'acted' && fact.action.kind === 'decide' && fact.rule === null)
+    const automatic = own
+      .filter(fact => 'isAutomatic' in fact)
+      .map(({ atMs }) => String(Math.ceil(atMs / SCHEDULE.battleMs)))
+    const context = { nodes: nodeIds(5), ownNode: own[0]!.node!, names: {}, size: WIDE_BOARD }
+    expect(automatic.length).toBeGreaterThan(0)
+    expect(automatic.length).toBeLessThan(own.length)
+    expect(mission.play.illustrate!(facts, context)[0]!.notes[0]).toContain(
+      texts.play.unmask.automatic({ battles: automatic, count: automatic.length }),
     )
   })
 
