@@ -117,12 +117,16 @@ function drawMerge(self: Self, received: ReceivedState, question: Question, cont
     ...(!context.isUnguided && { handleOf }),
     cover: isCovered(context) && !includesTag(state.tags, probe) ? coverWith(handleOf(probe), context) : undefined,
   })
+  // A verdict takes effect only with the whole merge, so the replica still holds the tags that the node has dropped.
+  const dropped = questionsOf(self)
+    .filter(decided => decided.holder === 'own' && earlierVerdict(self, decided) === 'drop')
+    .map(({ tag }) => tagName(tag))
   const left: StatePicture = {
     ...pictureOf(own, other),
     key: item,
     left: lefts[0],
     color: 'accent',
-    title: t.board.own,
+    title: dropped.length > 0 ? t.board.beforeMerge : t.board.own,
   }
   const right: StatePicture = {
     ...pictureOf(other, own),
@@ -140,9 +144,11 @@ function drawMerge(self: Self, received: ReceivedState, question: Question, cont
     )
   const merged = size.isCompact ? [] : [signAfter(right, '='), ...drawState(grid, mergedPicture(self, received, t))]
   return {
-    summary: [t.summary.own(summaryOf(item, own, t)), t.summary.received({ ...summaryOf(item, other, t), from })].join(
-      ' ',
-    ),
+    summary: [
+      t.summary.own(summaryOf(item, own, t)),
+      ...(dropped.length > 0 ? [t.summary.pending({ tags: dropped, count: dropped.length })] : []),
+      t.summary.received({ ...summaryOf(item, other, t), from }),
+    ].join(' '),
     marks: [
       ...drawState(grid, left),
       signAfter(left, '+'),

@@ -238,3 +238,15 @@ describe('the start position', tierOf(mission), () => {
     )
   })
 })
+
+test('the board says that a dropped tag stays only until the merge ends', () => {
+  const boardAfter = (...steps: Step[][]) => {
+    const { self, situations } = run(receive('C', addedAt('C')), ...steps)
+    return mission.play.board(self, { size: COMPACT_BOARD, situation: situations[0]!, explored: {}, names: {} })
+  }
+  const [before, between] = [boardAfter(), boardAfter(decide('drop', 'A', 1))]
+  expect(before.summary).not.toContain('dropped')
+  expect(textsOf(before)).not.toContain(texts.play.board.beforeMerge)
+  expect(between.summary).toMatch(/^You have milk with tag A1, .* A1 is dropped when this merge ends\./)
+  expect(textsOf(between)).toContain(texts.play.board.beforeMerge)
+})
