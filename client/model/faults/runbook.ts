@@ -1,6 +1,7 @@
 // The runbook of a round: the instructor's cues, and the steps of the mission's plan that name them. A cue comes up
 // when the cluster's facts show that its step's fault has started or ended, and never by the clock.
 
+import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import { stepId } from '#shared/chaos/plan-runner.ts'
 import { faultTitle } from '#shared/describe/faults.ts'
 import type { MissionStep, PlannedFault } from '#shared/sim/model/plan.ts'
@@ -114,9 +115,11 @@ export function plannedCues(runbook: Runbook, endMs: SimMs): PlannedCue[] {
     if (start && atMs < endMs) planned.push({ cue: start, atMs })
     if (end && atMs + (durationMs ?? 0) < endMs) planned.push({ cue: end, atMs: atMs + (durationMs ?? Infinity) })
   }
-  for (const step of runbook.steps)
-    if (step.do === 'fault' && step.cues?.start === undefined && step.type !== 'adversary' && step.atMs < endMs)
+  for (const [index, step] of runbook.steps.entries()) {
+    if (step.do !== 'fault' || isPlannedAdversary({ id: stepId(step, index), type: step.type })) continue
+    if (step.cues?.start === undefined && step.atMs < endMs)
       planned.push({ cue: { text: faultTitle(step.type) }, atMs: step.atMs })
+  }
   return planned
     .toSorted((a, b) => a.atMs - b.atMs)
     .filter(({ cue }, index, all) => all.findIndex(first => first.cue === cue) === index)
