@@ -335,6 +335,17 @@ export function SequenceDrawing({ layout, view, ownNode }: SequenceDrawingProps)
           <TimerLine {...run} />
         ))}
       </g>
+      <g class="seq-omission">
+        {layout.omissions
+          .filter(({ atMs }) => atMs <= untilMs)
+          .map(({ line, label }) => (
+            <>
+              <path class="seq-line" d={pathOf(line)} />
+              <Arrowhead line={line} />
+              {label && <Text {...label} class="seq-timer-text seq-aside" font={SMALL_FONT} />}
+            </>
+          ))}
+      </g>
       <g>
         {faults.map(({ fault, boxes, label }) => (
           <g key={fault.id} class={`seq-fault ${emphasisOf(fault.id)}`}>

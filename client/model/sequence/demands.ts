@@ -3,7 +3,13 @@
 
 import { groupBy } from '#shared/util/group-by.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { Lane, LaneState, MessageArrow, RequestBar, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
+import type {
+  Lane,
+  TimedLaneState,
+  MessageArrow,
+  RequestBar,
+  SequenceDiagram,
+} from '#shared/sim/model/view/sequence.ts'
 import { MARK_RADIUS, messageWidths, paddedWidth, requestWidths } from './geometry.ts'
 import type { Rows } from './rows.ts'
 import type { Demand } from './time-axis.ts'
@@ -27,7 +33,7 @@ export function arrowEndOf({ messages }: SequenceDiagram, message: MessageArrow)
 }
 
 /** Returns the states of a lane with their ends, without those that are replaced at once. */
-export const spansOf = (diagram: SequenceDiagram, { states }: Lane): (LaneState & { fromMs: SimMs; toMs: SimMs })[] =>
+export const spansOf = (diagram: SequenceDiagram, { states }: Lane): (TimedLaneState & { toMs: SimMs })[] =>
   states
     .map((state, index) => ({ ...state, toMs: states[index + 1]?.fromMs ?? endOfInstant(diagram.toMs) }))
     .filter(({ fromMs, toMs }) => toMs > fromMs)

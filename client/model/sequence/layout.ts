@@ -1,6 +1,7 @@
 // Turns a sequence diagram into geometry, at the largest scale at which its labels fit. The layout does not depend on
 // how much of the diagram is uncovered, so the figure stays still from step to step.
 
+import { texts } from '#text/sequence'
 import { groupBy } from '#shared/util/group-by.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
@@ -10,9 +11,9 @@ import type {
   FaultSpan,
   Lane,
   LaneMark,
-  LaneState,
   MessageArrow,
   SequenceDiagram,
+  TimedLaneState,
 } from '#shared/sim/model/view/sequence.ts'
 import { sumBy } from '#shared/util/arithmetic.ts'
 import { placeRequest } from './requests.ts'
@@ -48,7 +49,7 @@ import type { TimeAxis } from './time-axis.ts'
 export interface PlacedLane {
   lane: Lane
   box: Bounds
-  states: readonly (LaneState & { fromMs: SimMs; box: Bounds; font: number; labelBox: Bounds | null })[]
+  states: readonly (TimedLaneState & { box: Bounds; font: number; labelBox: Bounds | null })[]
   timerRuns: readonly PlacedTimerRun[]
 }
 
@@ -82,6 +83,13 @@ interface PlacedMark {
   label: Label | null
 }
 
+/** The short arrow of a message that the diagram omits. It points at the state that the message brought about. */
+interface PlacedOmission {
+  atMs: SimMs
+  line: Segment
+  label: TextBox | null
+}
+
 export interface SequenceLayout {
   /** The size of the view box. */
   width: number
@@ -101,6 +109,7 @@ export interface SequenceLayout {
   broadcasts: readonly PlacedBroadcast[]
   faults: readonly PlacedFault[]
   marks: readonly PlacedMark[]
+  omissions: readonly PlacedOmission[]
 }
 
 interface Size {
@@ -157,6 +166,8 @@ const MINOR_COST_MAX = 20
 const OVERVIEW_MESSAGES_MAX = 12
 /** The distance between a zigzag and an arrow that bends around it. */
 const BEND_CLEARANCE = 10
+/** The width and the height of an omitted message's arrow. */
+const OMISSION_SIZE = 15
 const TICK_INTERVAL_MS = 5_000
 const FAULT_SHARES = [0, 0.1, 0.2, 0.35, 0.5, 0.65, 0.8, 1]
 
@@ -310,6 +321,43 @@ const repeatsLabel = (placed: readonly Pick<PlacedMark, 'mark'>[], mark: LaneMar
   mark.kind === 'related' &&
   placed.find(other => other.mark.kind === 'related' && other.mark.node === mark.node)?.mark !== mark
 
+/** Returns the arrows of omitted messages in time order, without labels. */
+const placeOmissions = (diagram: SequenceDiagram, rows: Rows, axis: TimeAxis): PlacedOmission[] =>
+  diagram.lanes
+    .flatMap(lane =>
+      spansOf(diagram, lane)
+        .filter(state => state.followsOmittedMessage)
+        .map(({ fromMs }): PlacedOmission => {
+          const [x, y] = [xAt(axis, fromMs), rows.laneOf(lane.node).top]
+          return {
+            atMs: fromMs,
+            line: [
+              [x - OMISSION_SIZE, y - OMISSION_SIZE],
+              [x, y],
+            ],
+            label: null,
+          }
+        }),
+    )
+    .toSorted((a, b) => a.atMs - b.atMs)
+
+/** Labels the earliest arrow that has room on either side. That explains them all. */
+function labelOmissions(omissions: PlacedOmission[], { left, right, taken }: LabelSpace): PlacedOmission[] {
+  const text = texts.omittedMessage
+  const width = paddedWidth(text, SMALL_FONT)
+  const place = omissions
+    .flatMap(({ line: [start, end] }, index) =>
+      [start[0] - width / 2, end[0] + width / 2].map(x => ({
+        index,
+        box: boxAround([x, start[1] + 2], width, SMALL_FONT),
+      })),
+    )
+    .find(({ box }) => box.left >= left && box.right <= right && !taken.some(other => overlaps(other, box)))
+  return omissions.map((omission, index) =>
+    index === place?.index ? { ...omission, label: { text, box: place.box } } : omission,
+  )
+}
+
 /** Ticks are at events, the most important first, because the time between two of them cannot be read off. */
 function placeTicks(diagram: SequenceDiagram, axis: TimeAxis, axisY: number): TextBox[] {
   const { marks, faults, requests } = diagram
@@ -366,6 +414,7 @@ function placeItems(
     boxes: faultBoxesOf(diagram, fault, rows, axis),
   }))
   const requests = diagram.requests.map(request => placeRequest(request, rows, axis))
+  const omitted = placeOmissions(diagram, rows, axis)
   const space: LabelSpace = {
     ...extent,
     gaps: rows.gaps,
@@ -378,6 +427,7 @@ function placeItems(
     arrowEnds: [
       ...arrows.map(({ line, tail = line }) => boxAround(tail[1], 18)),
       ...requests.flatMap(({ arrivals }) => arrivals.map(point => boxAround(point, 4, 12))),
+      ...omitted.map(({ line }) => boxAround(pointAlong(line, 0.5), OMISSION_SIZE)),
     ],
   }
   const requestLines = requests.flatMap(({ arrivals, departure }) =>
@@ -454,6 +504,7 @@ function placeItems(
     broadcasts,
     faults: overviewFaults ?? placeFaults(),
     marks,
+    omissions: labelOmissions(omitted, space),
   }
 }
 

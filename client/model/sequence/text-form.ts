@@ -72,10 +72,10 @@ export function describeDiagram(view: DiagramView): DiagramSentence[] {
     ...lanes.flatMap(lane =>
       spansOf(diagram, lane)
         .filter(({ label }) => label !== '')
-        .map(({ fromMs, label }) => ({
+        .map(({ fromMs, label, followsOmittedMessage }) => ({
           id: stateIdOf(lane.node, fromMs),
           atMs: fromMs,
-          text: texts.state({ node: lane.node, label }),
+          text: texts[followsOmittedMessage ? 'stateAfterOmitted' : 'state']({ node: lane.node, label }),
         })),
     ),
     ...lanes.flatMap(({ node, timers = [] }) =>

@@ -25,6 +25,8 @@ import type {
 } from '../../sim/model/view/sequence.ts'
 import type { SequenceLabels } from '../../sim/model/view/story.ts'
 import type { Simulation } from '../../sim/simulation.ts'
+import { cloneJson, sameJson } from '../../util/json.ts'
+import type { Json } from '../../util/json.ts'
 
 /** A computation that yields often, so that a page stays responsive. */
 export type Steps<Result> = Generator<unknown, Result, void>
@@ -194,27 +196,73 @@ function orderLanes(lanes: readonly Lane[], scene: Scene, spans: readonly FaultS
   return nodes.toSorted((a, b) => Number(isBeyond(a)) - Number(isBeyond(b)))
 }
 
-function* readLanes(run: TracedRun, labels: SequenceLabels, { fromMs, toMs }: Interval): Steps<Lane[]> {
+/** Returns the messages that a node handles in a fact. An action on a request handles those that arrived for it. */
+function inputsIn(trace: RoundTrace, fact: Fact): readonly TracedMessage[] {
+  if (fact.kind !== 'delivered' && fact.kind !== 'acted') return []
+  const message = trace.messageOf(fact)
+  if (message !== undefined) return [message]
+  return trace
+    .exchangeOf(fact)
+    .filter(({ endings }) =>
+      endings.some(({ kind, node, n }) => kind === 'delivered' && node === fact.node && n < fact.n),
+    )
+}
+
+/**
+ * Returns the facts in which a node handles messages, unless the scene explains that instant: the node then also
+ * handles a drawn message, or sends one for a drawn request of its own.
+ */
+function findOmittedInputs(trace: RoundTrace, { messages, requests }: Scene, { fromMs, toMs }: Interval): Fact[] {
+  const facts = trace.facts.filter(fact => fact.atMs > fromMs && fact.atMs <= toMs && inputsIn(trace, fact).length > 0)
+  const drawn = [
+    ...facts.filter(fact => inputsIn(trace, fact).some(message => messages.includes(message))),
+    ...messages
+      .filter(({ sent, exchange }) => requests.some(one => one.node === sent.node && requestIdOf(one) === exchange))
+      .map(({ action }) => action),
+  ]
+  return facts.filter(({ node, atMs }) => !drawn.some(other => other.node === node && other.atMs === atMs))
+}
+
+function* readLanes(run: TracedRun, scene: Scene): Steps<Lane[]> {
   const { mission, recording, trace } = run
+  const { labels, messages } = scene
+  const interval = intervalOf(scene, recordingEndMs(recording))
+  const { fromMs, toMs } = interval
+  const omitted = findOmittedInputs(trace, scene, interval)
   const lanes = trace.nodes.map((node): Lane & { states: Lane['states'][number][] } => ({
     node,
     role: null,
     states: [],
   }))
+  const queued: Json[] = []
   let nowMs = -1
   function onSample(sim: Simulation): void {
     nowMs = sim.world.nowMs
     if (nowMs < fromMs) return
     for (const [seat, lane] of lanes.entries()) {
       const self = sim.self(seat)
-      const state: LaneState = sim.world.nodes[seat]?.isUp ? labels.state(self) : { label: '', tone: 'idle' }
+      const isUp = sim.world.nodes[seat]?.isUp === true
+      const waiting = queued[seat] ?? null
+      queued[seat] = cloneJson(mission.story.nextInQueue?.(self) ?? null)
+      const hasAppliedOmitted =
+        isUp &&
+        waiting !== null &&
+        !sameJson(waiting, queued[seat]) &&
+        !messages.some(({ sent }) => sent.to === lane.node && sameJson(sent.body, waiting))
+      const state: LaneState = isUp ? labels.state(self) : { label: '', tone: 'idle' }
       const last = lane.states.at(-1)
-      if (state.label !== last?.label || state.tone !== last.tone) lane.states.push({ ...state, fromMs: nowMs })
+      if (state.label !== last?.label || state.tone !== last.tone) {
+        const isAfterOmitted =
+          hasAppliedOmitted || omitted.some(({ node, atMs }) => node === lane.node && atMs === nowMs)
+        lane.states.push({ ...state, fromMs: nowMs, ...(isAfterOmitted && { followsOmittedMessage: true }) })
+      }
       if (last === undefined) lane.role = mission.lesson.roles?.[self.role ?? '']?.name ?? null
     }
   }
   const instantsMs = trace.facts.map(({ atMs }) => atMs).filter(atMs => atMs > fromMs && atMs < toMs)
-  const observer = { onSample, extraSampleTimesMs: [fromMs, ...instantsMs, toMs] }
+  // A change that time alone brings about, such as the end of a lease, must not be put down to the next message.
+  const justBeforeMs = omitted.map(({ atMs }) => atMs - 1)
+  const observer = { onSample, extraSampleTimesMs: [fromMs, ...instantsMs, ...justBeforeMs, toMs] }
   for (const step of replayWithObservers(mission, recording, [observer])) {
     if (nowMs >= toMs) break
     yield step
@@ -224,7 +272,7 @@ function* readLanes(run: TracedRun, labels: SequenceLabels, { fromMs, toMs }: In
 
 /** Returns the diagram of a scene, which must have at least one mark or instant. */
 export function* drawInSteps(run: TracedRun, scene: Scene): Steps<SequenceDiagram> {
-  return drawScene(run, scene, yield* readLanes(run, scene.labels, intervalOf(scene, recordingEndMs(run.recording))))
+  return drawScene(run, scene, yield* readLanes(run, scene))
 }
 
 /** Returns the diagram of a scene whose lanes the caller has read for `intervalOf`. */

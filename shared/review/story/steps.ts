@@ -24,14 +24,16 @@ export interface Draft extends Pick<StoryStep, 'kind' | 'heading' | 'sentence'> 
   mark?: Pick<LaneMark, 'kind' | 'node' | 'label'>
 }
 
-/** Returns the messages of other senders that had the same kind, exchange, receiver and fate as an exposure's. */
+/** Returns the messages with the kind, exchange and fate of an exposure's, and either its sender or its receiver. */
 function findAlike({ trace }: TracedRun, exposure: Exposure, { messages }: Evidence, untilMs: SimMs): TracedMessage[] {
   if (!('message' in exposure) || exposure.effect === 'duplicated') return []
   const { node, to, body } = exposure.message
   const exchange = trace.exchangeOf(exposure.message)
   return messages
     .filter(message => exchange.includes(message) && message.disturbances.some(({ kind }) => kind === exposure.effect))
-    .filter(({ sent }) => sent.node !== node && sent.to === to && sent.body.kind === body.kind && sent.atMs <= untilMs)
+    .filter(
+      ({ sent }) => (sent.node === node) !== (sent.to === to) && sent.body.kind === body.kind && sent.atMs <= untilMs,
+    )
 }
 
 /** Says what a fault did. The step uncovers its effect, but never the decision or the harm that follow it. */
@@ -44,9 +46,13 @@ export function draftFault(run: TracedRun, incident: IncidentContext, exposure: 
   const limitMs = (isEarlier ? decision : (harmOf(incident) ?? decision)).atMs
   const atMs = Math.min(endMs ?? Infinity, limitMs)
   const alike = findAlike(run, exposure, evidence, atMs).map(({ sent }) => sent)
-  const nodes = [...new Set(alike.map(({ node }) => node))].toSorted()
+  const noteOn = (end: 'node' | 'to', describe: typeof t.alike): string[] => {
+    const nodes = [...new Set(alike.map(sent => sent[end]))].filter(node => node !== facts[0]?.[end]).toSorted()
+    return nodes.length > 0 ? [describe({ nodes, count: nodes.length, isLost: exposure.effect === 'lost' })] : []
+  }
   const notes = [
-    ...(nodes.length > 0 ? [t.alike({ nodes, count: nodes.length, isLost: exposure.effect === 'lost' })] : []),
+    ...noteOn('node', t.alike),
+    ...noteOn('to', t.alikeTo),
     ...(exposure.start === null || exposure.start.type === 'adversary' ? [t.anyNetwork] : []),
   ]
   return {

@@ -158,6 +158,11 @@ function safeguardOf(self: Self, fact: CrdtFact, { story: { safeguards: t } }: C
 
 export const createStory = (t: CrdtText): MissionStory<CrdtTypes> => ({
   labels: incident => createLabels(incident, t),
+  nextInQueue: ({
+    memory: {
+      queue: [next],
+    },
+  }) => next && { kind: 'state', item: next.item, state: next.state },
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
   findHarm,

@@ -37,12 +37,19 @@ export interface LaneTimer {
   runs: readonly TimerRun[]
 }
 
+/** A state from the instant at which it begins. */
+export interface TimedLaneState extends LaneState {
+  fromMs: SimMs
+  /** Set if a message that the diagram omits brought it about. Its arrow has no sender (UML's found message). */
+  followsOmittedMessage?: true
+}
+
 export interface Lane {
   node: NodeId
   /** The name of the node's role. Null in a mission without roles. */
   role: string | null
   /** In time order. The first begins with the diagram, and each lasts until the next. */
-  states: readonly (LaneState & { fromMs: SimMs })[]
+  states: readonly TimedLaneState[]
   timers?: readonly LaneTimer[]
 }
 

@@ -68,6 +68,8 @@ export interface MissionStory<S extends MissionTypes = MissionTypes> {
   labels(incident: IncidentContext<S>, options?: { clocks: 'messages' | 'lanes' }): SequenceLabels<S>
   /** Set if each retry makes work for its receiver, so that a diagram must not leave out repeated attempts. */
   drawsEveryAttempt?: true
+  /** Returns the received message that the node applies next, if it queues messages and no action names them. */
+  nextInQueue?(this: void, self: Self<S>): S['message'] | undefined
   /** Says what the node could see, without a verdict. `self` is its state just before the decision. */
   describeKnowledge(self: Self<S>, incident: IncidentContext<S>): string
   /** Returns up to two other events that one must know, such as the write that a read missed. */

@@ -81,7 +81,8 @@ export function findOverlaps(layout: SequenceLayout): string[] {
 }
 
 /** Lists every text of the uncovered figure with the box that it takes, apart from the names of the lanes. */
-export function listLabels({ ticks, breaks, lanes, requests, broadcasts, faults, marks }: SequenceLayout): TextBox[] {
+export function listLabels(layout: SequenceLayout): TextBox[] {
+  const { ticks, breaks, lanes, requests, broadcasts, faults, marks, omissions } = layout
   const entry = (text: string | null, box?: Bounds | null): TextBox[] => (text && box ? [{ text, box }] : [])
   return [
     ...[...ticks, ...breaks].flatMap(({ text, box }) => entry(text, box)),
@@ -99,5 +100,6 @@ export function listLabels({ ticks, breaks, lanes, requests, broadcasts, faults,
     ...broadcasts.flatMap(({ arrows }) => arrows.flatMap(({ message, receiverBox }) => entry(message.to, receiverBox))),
     ...faults.flatMap(({ fault, label }) => entry(fault.label, label?.box)),
     ...marks.flatMap(({ mark, label }) => entry(mark.label, label?.box)),
+    ...omissions.flatMap(({ label }) => label ?? []),
   ]
 }

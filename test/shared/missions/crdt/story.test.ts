@@ -53,6 +53,13 @@ describe('a wrong Drop in a messy round', tierOf(mission), () => {
     expect(lanes).toEqual(['C: milk C2', 'D: milk C2', 'E: milk C2'])
   })
 
+  test('marks a tag that a node merged from a message which is not drawn', () => {
+    const stories = storiesToCheck(mission, playMessyRound(mission, 1))
+    const { lanes } = stories.find(({ story }) => story.title.includes('removed tag A1'))!.story.steps.at(-1)!.diagram
+    const { states } = lanes.find(({ node }) => node === 'C')!
+    expect(states.filter(state => state.followsOmittedMessage).map(({ label }) => label)).toEqual(['milk D2, saw A1'])
+  })
+
   test('is not related to the drops of tags that its own had replaced', () => {
     const { related } = playMessyRound(mission, 2).results.incidents.find('3041')!
     expect(related.map(({ mistake }) => mistake.values['tag'])).not.toContain('B2')

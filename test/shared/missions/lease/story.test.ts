@@ -60,7 +60,10 @@ describe('the story', tierOf(mission), () => {
     const checked = storiesToCheck(mission, messyRound(), [messyRound().results.incidents.best()])[0]!
     const { diagram } = checked.story.steps.at(-1)!
     diagram.messages = diagram.messages.filter(({ label }) => label !== 'release')
-    expect(findStoryErrors(checked)).toEqual([expect.stringContaining('without the release')])
+    expect(findStoryErrors(checked)).toEqual([
+      expect.stringContaining('draws no message'),
+      expect.stringContaining('without the release'),
+    ])
   })
 
   test('traces the complaints about two holders and about a stale cache to their mistakes', () => {

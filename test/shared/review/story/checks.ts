@@ -135,6 +135,28 @@ function checkRegrants(checked: CheckedStory): string[] {
   })
 }
 
+/** Without an arrow, a state that a message brought about would seem to come from nowhere, or from a lost message. */
+function checkChanges(checked: CheckedStory): string[] {
+  return picturesOf(checked).flatMap(({ diagram, trace, messages, name }) =>
+    diagram.lanes.flatMap(({ node, states }) =>
+      states.slice(1).flatMap(({ label, fromMs, followsOmittedMessage = false }) => {
+        const facts = trace.facts.filter(fact => fact.atMs === fromMs && fact.node === node)
+        const arrived = facts.flatMap(fact => (fact.kind === 'delivered' ? (trace.messageOf(fact) ?? []) : []))
+        const handled = facts.flatMap(fact => trace.messageOf(fact) ?? []).filter(({ sent }) => sent.to === node)
+        const isDrawn = (request: unknown): boolean => diagram.requests.some(({ id }) => id === request)
+        const isForClient =
+          facts.some(fact => fact.kind === 'requested' && isDrawn(fact.request)) ||
+          messages.some(({ action, exchange }) => facts.includes(action) && isDrawn(exchange))
+        const hasArrow = followsOmittedMessage || isForClient || handled.some(message => messages.includes(message))
+        return [
+          ...unless(arrived.length === 0 || hasArrow, `${name} draws no message for "${label}" at ${node}`),
+          ...unless(facts.length > 0 || !followsOmittedMessage, `${name} invents a message for "${label}" at ${node}`),
+        ]
+      }),
+    ),
+  )
+}
+
 const checkLacks = ({ mission, story }: CheckedStory): string[] => findUnexplainedArrivals(mission.id, story)
 
 /** The lanes of a log show one index. A sentence about what a follower saw must lead from its own index to that one. */
@@ -274,6 +296,7 @@ export const STORY_CHECKS = {
   '2. only the subject is drawn': checkSubject,
   '3. every value, node and client that a sentence mentions is drawn': checkMentions,
   '3. every drawn reply has its request': checkReplies,
+  '3. every state that a message brought about has an arrow': checkChanges,
   '3. every early regrant has its release': checkRegrants,
   '3. no message that a node is said to lack reaches it unexplained': checkLacks,
   '3. the entry that the lanes show is the one that the node decided on': checkEntries,

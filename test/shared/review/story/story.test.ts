@@ -145,6 +145,11 @@ test('a fork draws a write-back to every replica, also to one that it does not r
   expect(stores.map(({ to }) => to)).toEqual(['B', 'C', 'D', 'E'])
 })
 
+test('the fault names every receiver that the same broadcast missed', () => {
+  const { note } = play([fault('partition', { side: ['A', 'B'] })]).steps.find(({ kind }) => kind === 'fault')!
+  expect(note).toBe('The one to node B was dropped too.')
+})
+
 describe('the story of a second read at one node, whose replies are all delayed', () => {
   const read = { node: 'A', operation: { kind: 'read', ...QUORUMS } }
   const requests = [REQUESTS[0]!, { ...read, atMs: 12_000 }, { ...read, atMs: 20_000 }]
