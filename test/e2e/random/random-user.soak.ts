@@ -240,7 +240,7 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
 
   test('in homework, until it is handed in', async () => {
     const { id, setup } = pick('mission', Object.values(missions))
-    const spec = { mission: id, level: 'L2', nodes: setup.nodes.defaultCount, seed: drawSeed('round') } as const
+    const spec = { mission: id, level: 'L2', nodes: setup.nodes.defaultCount } as const
     const page = await visitAsStudent((await createClassWithHomework(app.served.url, spec)).path)
     await page.getByLabel(homeworkTexts.name).fill('Ana')
     const user = createUser()
