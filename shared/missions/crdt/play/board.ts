@@ -291,6 +291,9 @@ export function drawReplicas(picture: ReplicaPicture, context: Context, t: PlayT
         .map((tag, row) =>
           mark(`${id} tag ${tagName(tag)}`, [x, (226 + 48 * row) * scale], liveTag(tagSize, tagName(tag), color)),
         ),
+      ...(tags.length > TAGS_DRAWN_MAX
+        ? [textMark(`${id} more`, [x, 305 * scale], `+${tags.length - TAGS_DRAWN_MAX}`, strong(tagSize.fontPx, color))]
+        : []),
     ]
   })
   const titleFont = strong(size.isCompact ? 15 : 26, replicas.some(({ isWrong }) => isWrong) ? 'fault' : 'ink')

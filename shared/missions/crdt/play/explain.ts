@@ -11,7 +11,7 @@ import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { add, correctVerdict, covers, includesTag, isSameTag, merge, tagName } from '../or-set.ts'
-import type { ItemState } from '../or-set.ts'
+import type { ItemState, Tag } from '../or-set.ts'
 import { isSeatFree, openQuestion } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import { itemsOf, stateOf } from '../state.ts'
@@ -25,9 +25,13 @@ interface Review extends ReviewedDecision<CrdtTypes, Mistake> {
 
 const statesOf = ({ truth }: Review, item: Item): ItemState[] => truth.nodes.map(({ self }) => stateOf(self.disk, item))
 
-/** Draws every replica's true tags. */
-function drawTruth({ self, truth, context, t }: Review, item: Item): Board {
-  const replicas = truth.nodes.map(({ self: { id, disk } }) => ({ id, tags: stateOf(disk, item).tags }))
+/** Draws every replica's true tags. `subject` comes first, because the picture has room for only some of them. */
+function drawTruth({ self, truth, context, t }: Review, item: Item, subject?: Tag): Board {
+  const rankOf = (tag: Tag): number => (subject !== undefined && isSameTag(tag, subject) ? 0 : 1)
+  const replicas = truth.nodes.map(({ self: { id, disk } }) => ({
+    id,
+    tags: stateOf(disk, item).tags.toSorted((a, b) => rankOf(a) - rankOf(b)),
+  }))
   const cutOff = cutOffFrom(truth, self.id)
   return drawReplicas(
     { ownId: self.id, item, replicas, cutOff, title: capitalize(t.pictures.everywhere(t.items[item])) },
@@ -47,7 +51,7 @@ function tagTruth(review: Review, { item, tag }: OwnAdd): DebriefPanel {
   const isReplaced = states.some(({ tags, seen }) => covers(seen, tag) && !includesTag(tags, tag))
   const fate = wasRemoved(review, { item, tag }) ? 'removed' : isReplaced ? 'other' : 'live'
   return {
-    board: drawTruth(review, item),
+    board: drawTruth(review, item, tag),
     caption: review.t.debrief.heldBy[fate]({ tag: tagName(tag), count, total: states.length }),
   }
 }

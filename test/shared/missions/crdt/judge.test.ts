@@ -61,18 +61,28 @@ describe('judge', () => {
   })
 })
 
-test('the debrief of a wrong Drop says that a remove at a third replica was not part of the merge', () => {
+/** Explains a wrong Drop of C2, while the replicas have these true states of eggs. */
+function explainDrop(eggs: { [node: string]: ItemState }) {
   const { self } = runScript(mission, createScriptedNode(mission), [eggsAdded])
   const action = { ...onC2, verdict: 'drop' } as const
-  const added = add(EGGS, nextTag(EGGS, 'C'), 50_000)
-  const eggs: { [node: string]: ItemState } = { C: added, D: remove(added, 51_000) }
   const sampled = sampleMoments(mission, 1, 5, 'L2').moments[0]!.truth
   const nodes = sampled.nodes.map(node => ({
     ...node,
     self: { ...node.self, disk: { items: { ...DISK.items, eggs: eggs[node.self.id] ?? EGGS } } },
   }))
   const decision = { self, situation: null, action, mistake: judge([eggsAdded], action), violation: null }
-  const { consequence, truth } = mission.play.explain({ ...decision, truth: { ...sampled, nodes } }, {})
+  return mission.play.explain({ ...decision, truth: { ...sampled, nodes } }, {})
+}
+
+test('the debrief of a wrong Drop says that a remove at a third replica was not part of the merge', () => {
+  const added = add(EGGS, nextTag(EGGS, 'C'), 50_000)
+  const { consequence, truth } = explainDrop({ C: added, D: remove(added, 51_000) })
   expect(consequence).toBe('The merge showed no remove of C2, but you deleted it.')
   expect(truth.caption).toBe('A client had removed C2 elsewhere. **Only a later merge** could show that.')
+})
+
+test('the true picture shows the tag in question at a replica with more tags than fit, and counts the rest', () => {
+  const tags = ['A', 'B', 'C'].map(origin => ({ origin, count: 2 }))
+  const { marks } = explainDrop({ C: { ...EGGS, tags } }).truth.board
+  expect(marks.map(({ key }) => key)).toEqual(expect.arrayContaining(['C tag C2', 'C more']))
 })
