@@ -46,12 +46,9 @@ function drawLanes(self: Self, suspect: NodeId | null, layout: Layout, context: 
     const y = laneY(index)
     const order = orderIcon(self, vote, suspect)
     const relay = arrow([fromX, y], [toX, y], lanePaint(messageIcon(vote, false), size), size.isCompact ? 8 : 14)
-    const note =
-      status === 'due' && from !== self.id
-        ? t.secondsLeft({ seconds: secondsLeft })
-        : status === 'missing'
-          ? t.late
-          : ''
+    const timing = status === 'due' ? t.secondsLeft({ seconds: secondsLeft }) : status === 'missing' ? t.late : ''
+    // The own vote is the commander's order, so its lateness says nothing about the own relay.
+    const note = from === self.id ? '' : timing
     const notes = note === '' ? [] : [text([0, 0], note, { sizePx: size.fontPxMin, anchor: 'end' })]
     return [
       mark(`lane ${from}`, [0, 0], [drawLane(y, order, size), ...relay]),
