@@ -283,16 +283,16 @@ export function drawReplicas(picture: ReplicaPicture, context: Context, t: PlayT
     const x = xOf(column + 0.5)
     const isOwn = id === ownId
     const color = isWrong ? 'fault' : isOwn ? 'accent' : 'ink'
+    const atRow = (row: number): Point => [x, (226 + 48 * row) * scale]
+    // If some tags do not fit, their count takes the last row.
+    const drawn = tags.length > TAGS_DRAWN_MAX ? tags.slice(0, TAGS_DRAWN_MAX - 1) : tags
+    const restCount = tags.length - drawn.length
     return [
       nodeMark(id, [x, 84 * scale], context, isOwn ? { state: 'own', label: t.board.you } : { state: 'known' }),
       mark(`${id} item`, [x, 166 * scale], itemIcon(item, tags.length > 0 ? 'present' : 'absent', color, 0.7 * scale)),
-      ...tags
-        .slice(0, TAGS_DRAWN_MAX)
-        .map((tag, row) =>
-          mark(`${id} tag ${tagName(tag)}`, [x, (226 + 48 * row) * scale], liveTag(tagSize, tagName(tag), color)),
-        ),
-      ...(tags.length > TAGS_DRAWN_MAX
-        ? [textMark(`${id} more`, [x, 305 * scale], `+${tags.length - TAGS_DRAWN_MAX}`, strong(tagSize.fontPx, color))]
+      ...drawn.map((tag, row) => mark(`${id} tag ${tagName(tag)}`, atRow(row), liveTag(tagSize, tagName(tag), color))),
+      ...(restCount > 0
+        ? [textMark(`${id} more`, atRow(drawn.length), `+${restCount}`, strong(tagSize.fontPx, color))]
         : []),
     ]
   })
