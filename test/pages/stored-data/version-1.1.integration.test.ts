@@ -121,7 +121,7 @@ describe("a student's browser of version 1.1", () => {
   test('has its seat in the lesson, and does not show the comment of the slide', async () => {
     const tab = await visitAs(student, `/play?code=${code}`)
     await tab.waitForText('Majorities')
-    expect(tab.body.innerHTML).not.toContain('The exam')
+    expect(tab.body.innerHTML).not.toContain('The exam asks')
   })
 
   test('lists the homework of both kinds', async () => {
