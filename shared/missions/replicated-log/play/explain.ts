@@ -244,11 +244,10 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
   const { self, truth } = decision
   const review = reviewOf(decision, t)
   const { message } = subjectOfDecision(decision)
-  const known = knownLogs(self, message, t)
-  const actual = trueLogs(decision, known, review.index ?? 0, t)
+  const board = knownLogs(self, messageOnCard(decision.situation), t)
+  const actual = trueLogs(decision, board, review.index ?? 0, t)
   const advised = knownLogs(review.after ?? self, message, t)
   // The pictures are compared with the board, so they give up one of its columns only for an entry that they point out.
-  const board = knownLogs(self, messageOnCard(decision.situation), t)
   const boardColumns = [...board.pinned, ...columnsOf(board, context.size).toReversed()]
   const draw = (grid: LogGrid) =>
     drawGrid({ ...grid, pinned: [...actual.pinned, ...grid.pinned, ...boardColumns] }, context, t)

@@ -154,6 +154,25 @@ describe('the debrief of a decision', () => {
     expect(columnsOf(mission.play.explain(decision, {}).truth.board)).toEqual(columns)
   })
 
+  test('has the rows of the board, which begin with the peer whose vote is on the card', () => {
+    const a = createNode([], 0, 3)
+    a.perform({ kind: 'start-election' })
+    a.deliver('C', { kind: 'vote', term: 1, granted: true })
+    const { self } = a
+    const others = self.peers.map(id => ({ ...createNode([], 0, 3).self, id }))
+    const truth = {
+      nodes: [self, ...others].map(node => ({ self: node, state: 'ok' as const })),
+      link: () => 'open' as const,
+    }
+    const action = { kind: 'become-leader' } as const
+    const situation = situationsOf(mission, 'L1', self).find(({ event }) => event.on === 'message')!
+    const decision = { self, situation, action, mistake: null, violation: null, truth }
+    const board = mission.play.board(self, { size: COMPACT_BOARD, situation, explored: {}, names: {} })
+    const rowsOf = ({ marks }: Board) => marks.toSorted((x, y) => x.at[1] - y.at[1]).flatMap(({ node }) => node ?? [])
+    expect(rowsOf(board)).toEqual(['A', 'C', 'B'])
+    expect(rowsOf(mission.play.explain(decision, {}).truth.board)).toEqual(['A', 'C', 'B'])
+  })
+
   test('explains a commit in Figure 8 by the entry’s term, not by its replicas', () => {
     const { self } = createFigure8Leader()
     const others = [[1, 2], [1, 2], [1], [1, 3]].map((terms, n) => ({ ...createNode(terms).self, id: self.peers[n]! }))
