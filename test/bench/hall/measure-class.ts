@@ -33,6 +33,8 @@ export const ARRIVALS_MS = 20_000
 /** Every fourth student mistypes the code first. In a full class, that exceeds the limit on wrong codes. */
 const TYPO_EVERY = 4
 const CLUSTER_SIZE = 5
+/** Longer than the lesson's round, so that it is still running when the longest measurement ends. */
+const ROUND_MINUTES = 5
 const BRIEFING_MS = 2_000
 /** Browsers open this many connections to a server. */
 const SOCKETS_PER_BROWSER = 6
@@ -164,7 +166,7 @@ async function playClass(
   // The first round of the first lesson.
   const mission = missions['quorum-store'] ?? fail('the first lesson has a mission')
   const { position: _position, ...setup } = setupOfStage(mission, 'guided', CLUSTER_SIZE)
-  await control.command({ kind: 'set-up', ...setup })
+  await control.command({ kind: 'set-up', ...setup, minutes: ROUND_MINUTES })
 
   const pages = browsers && (await openClassPages(browsers, url, opened, size))
 
