@@ -148,6 +148,8 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
         await useAll(STEPS.roundPart)
       }
       await expect.poll(() => endRound(control).then(() => control.lobby.phase), RETRY).not.toBe('round')
+      // If the user has started a lesson, the students compare screens until the instructor goes on.
+      await user.finish(teaching(instructor, control, () => control.lobby.shown?.kind !== 'screens'))
       // A question would take the place of the debrief.
       await control.command({ kind: 'dismiss' })
       // As the instructor, the user may have led the class past the debrief already.
