@@ -49,7 +49,7 @@ export default defineConfig(async (): Promise<RolldownOptions> => {
     ...common,
     input: { ...library, netsplit: 'server/bin.js' },
     plugins: [workerThreads, requireReservedSeats(), licenses],
-    transform: { target: 'node20' },
+    transform: { target: 'node26' },
     output: { dir: 'lib', cleanDir: true, comments: false },
   }
 })

@@ -72,10 +72,8 @@ class LongFilesFirst extends BaseSequencer {
 /** Server and browser tests spend much of their time waiting, so even two cores can serve three workers. */
 const WORKERS = Math.min(Math.max(3, availableParallelism() - 1), 8)
 
-/** Much code is hot for one mission only, so optimising later saves a fifth of the CPU time. V8 12 renamed the option. */
-const OPTIMISE_LATER = process.versions.v8.startsWith('11.')
-  ? ['--interrupt-budget=700000']
-  : ['--invocation-count-for-maglev=1500', '--invocation-count-for-turbofan=15000']
+/** Much code is hot for one mission only, so optimising later saves a fifth of the CPU time. */
+const OPTIMISE_LATER = ['--invocation-count-for-maglev=1500', '--invocation-count-for-turbofan=15000']
 
 const root = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&')
 const common: TestUserConfig = {
@@ -87,16 +85,16 @@ const common: TestUserConfig = {
     '--initial-old-space-size=512',
     '--single-threaded-gc',
     ...OPTIMISE_LATER,
-    `--import=${new URL('scripts/register-ts.js', import.meta.url).href}`,
+    // Node's own `localStorage` prints a warning when a page's module looks for one.
+    '--no-experimental-webstorage',
   ],
   // Node loads the simulation and the server itself. Vitest's loader puts a getter in front of every imported
   // function, which slows simulations by a third. Coverage needs that loader, though.
   server: {
     deps: { external: process.argv.includes('--coverage') ? [] : [new RegExp(`^${root}/(scripts|server|shared)/`)] },
   },
-  // Node 22 and later keep compiled code there, for the workers and their child processes.
+  // Node keeps compiled code there, for the workers and their child processes.
   env: { NODE_ENV: 'test', LOG_LEVEL: 'warn', NODE_COMPILE_CACHE: join(import.meta.dirname, '.cache', 'compiled') },
-  experimental: { fsModuleCache: true },
   tags: [
     { name: 'slow', description: 'Runs in the integration tier instead of the fast tier' },
     { name: 'other-mission', description: 'Plays a mission that MISSIONS leaves out' },

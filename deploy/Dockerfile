@@ -1,5 +1,5 @@
 # Build from the top folder: docker build -f deploy/Dockerfile -t netsplit .
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /netsplit
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-fund --no-audit
@@ -10,7 +10,7 @@ COPY scripts scripts
 COPY tsconfig.json vite.config.ts rolldown.config.ts ./
 RUN npm run build && chmod +x lib/netsplit.js
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 WORKDIR /netsplit
 ENV NODE_ENV=production NETSPLIT_DATA=/data
 COPY package.json package-lock.json ./

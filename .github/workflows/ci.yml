@@ -18,11 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest]
-        node: ['20.19', '22', '24']
-        include:
-          - { os: macos-latest, node: '24' }
-          - { os: windows-latest, node: '24' }
+        os: [ubuntu-latest, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -31,17 +27,14 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npm test
-      # Node 20 has another SQLite driver than the job below.
-      - run: npm run test:integration -- store/store cli/backup ownership/kill e2e/install
-        if: matrix.node == '20.19'
 
   all-tiers:
     runs-on: ubuntu-latest
     # As root on Debian, .ci/run installs the browsers, PostgreSQL, Redis and Caddy.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Reaps the processes that the crash tests kill.
       options: --init
     timeout-minutes: 60

@@ -17,7 +17,7 @@ jobs:
   soak:
     runs-on: ubuntu-latest
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Reaps the processes that the crash tests kill.
       options: --init
     timeout-minutes: 120

@@ -50,10 +50,8 @@ function readJson(path: string): Entry {
   try {
     return JSON.parse(source)
   } catch (error) {
-    // Node 20 gives only an offset.
-    const offset = /at position (\d+)/.exec(String(error))?.[1]
-    const hint =
-      offset && `Check the commas and quotes up to line ${source.slice(0, Number(offset)).split('\n').length}.`
+    const line = /\(line (\d+) column/.exec(String(error))?.[1]
+    const hint = line && `Check the commas and quotes up to line ${line}.`
     throw new Error(`Expected valid JSON. ${hint ?? error}`, { cause: error })
   }
 }

@@ -209,6 +209,7 @@ async function runSeeds(settings: Omit<SeedJob, 'seed' | 'port'>, options: RunOp
     progress.update(seed, 'starting')
     const job: SeedJob = { ...settings, seed, folder: join(settings.folder, `seed-${seed}`), port: workerPort }
     const result: Awaited<ReturnType<typeof runSeedOnWorker>> = await pool
+      // @ts-expect-error Piscina takes an array, but infers its type from another overload of Node's `postMessage`.
       .run(job, { filename: SEED_WORKER, transferList: [workerPort] })
       .finally(() => port.close())
     if (result === null) return pMapSkip

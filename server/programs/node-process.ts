@@ -30,7 +30,7 @@ function notifyWatchdog(): void {
       detached: true,
       reject: false,
     })
-    child.unref()
+    child.nodeChildProcess.unref()
     watchdog = child.stdin
   }
   watchdog.write(`${JSON.stringify([...runningGroups])}\n`)
@@ -118,7 +118,7 @@ export class NodeProcess {
     if (pid !== undefined) {
       runningGroups.add(pid)
       notifyWatchdog()
-      child.once('exit', () => {
+      child.nodeChildProcess.once('exit', () => {
         signalGroup(pid, 'SIGKILL')
         runningGroups.delete(pid)
         notifyWatchdog()

@@ -1,6 +1,8 @@
 /** Rate limit for library log messages, so that a flood of malformed frames cannot fill the disk with stack traces. */
 const LINES_PER_MINUTE = 20
 const LINE_LENGTH_MAX = 300
+/** Unless NODE_ENV is `production`, Colyseus warns of every request that a room refuses, which is a normal outcome. */
+const REFUSAL = /^ServerError \d+: /
 
 type ColyseusLogger = Pick<Console, 'debug' | 'trace' | 'info' | 'warn' | 'error'>
 
@@ -12,6 +14,8 @@ export function createColyseusLogger(write: (sentence: string) => void, now: () 
   let fromMs = -Infinity
   let lines = 0
   const log = (...parts: unknown[]): void => {
+    const first = parts.map(String).join(' ').split('\n')[0] ?? ''
+    if (REFUSAL.test(first)) return
     if (now() - fromMs >= 60_000) {
       if (lines > LINES_PER_MINUTE) write(`... and ${lines - LINES_PER_MINUTE} more like it.`)
       fromMs = now()
@@ -19,7 +23,6 @@ export function createColyseusLogger(write: (sentence: string) => void, now: () 
     }
     lines++
     if (lines > LINES_PER_MINUTE) return
-    const first = parts.map(String).join(' ').split('\n')[0] ?? ''
     write(first.slice(0, LINE_LENGTH_MAX))
   }
   const ignore = (): void => {}

@@ -4,10 +4,10 @@
 
 import { existsSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
 import { SQLITE_BUSY, SQLITE_CORRUPT, SQLITE_NOTADB, sqliteCode } from './errors.ts'
 import { readSchemaVersion, withDatabase } from './sqlite-connection.ts'
 import { StoreError } from './types.ts'
-import { DatabaseSync } from './sqlite-driver.ts'
 
 /** The name of the database file in a data directory. */
 export const DATA_FILE = 'netsplit.sqlite'

@@ -1,5 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import type { DatabaseSyncOptions, StatementSync } from 'node:sqlite'
+import { DatabaseSync } from 'node:sqlite'
 import { toFailedOutcome } from './calls.ts'
 import type { StoreCall, StoreCallName, StoreCallOutcome, SqliteWorkerOptions } from './calls.ts'
 import { SQLITE_BUSY, SQLITE_FULL, sqliteCode, storeErrors } from './errors.ts'
@@ -8,7 +9,6 @@ import { migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
 import { sqlProgramOf } from './sql/all-calls.ts'
 import type { SqlProgram } from './sql/sql-program.ts'
 import { StoreError } from './types.ts'
-import { DatabaseSync } from './sqlite-driver.ts'
 
 /** The table in which a backup stores its date and checksum. */
 export const MANIFEST_TABLE = 'backup_manifest'

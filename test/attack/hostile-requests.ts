@@ -3,7 +3,7 @@
 
 import { METHODS } from 'node:http'
 import { Protocol } from '@colyseus/core'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { PREFLIGHT_PATH } from '#shared/wire/preflight.ts'
 import { UPGRADE_HEADERS } from '../server/harness/public-link.ts'

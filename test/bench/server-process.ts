@@ -73,7 +73,7 @@ export async function serve(): Promise<void> {
     if (message === 'stop') {
       void running.close().then(() => {
         rmSync(folder, { recursive: true, force: true })
-        if (process.connected) process.disconnect()
+        if (process.connected) process.disconnect?.()
       })
       return
     }

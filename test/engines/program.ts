@@ -45,7 +45,5 @@ function play({ seed, text }: ReplayJob): ReplayResult {
 
 /** Replays all recordings and computes all tables. A failed replay is reported in the result, not thrown. */
 export function runJobs(work: readonly ReplayJob[]): EngineResult {
-  // Node 20 has no `navigator`.
-  const agent = globalThis.navigator?.userAgent ?? `Node.js/${process.versions.node}`
-  return { agent, tables: tables(), rounds: work.map(play) }
+  return { agent: navigator.userAgent, tables: tables(), rounds: work.map(play) }
 }

@@ -6,10 +6,9 @@ import { REPO_ROOT } from './repo-root.ts'
 /** The path of the built `netsplit` command. */
 export const BUILT_PROGRAM = join(REPO_ROOT, 'lib', 'netsplit.js')
 
-/** Returns an environment for the built program, without the Node options that only the tests need. */
+/** Returns this process's environment with `settings`, for the built program. */
 export const programEnvironment = (settings: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv => ({
   ...process.env,
-  NODE_OPTIONS: '',
   ...settings,
 })
 

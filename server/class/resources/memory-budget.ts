@@ -3,7 +3,10 @@ import { filterHeaviestNetwork } from '../../infra/networks.ts'
 
 /** Heap used by the server without any rounds. */
 const PROGRAM_BYTES = 80_000_000
-/** V8's heap limit includes the young generation, which cannot hold rounds. This is its default size in Node 20. */
+/**
+ * V8's heap limit includes the young generation, which cannot hold rounds. Node does not report its limit, so this is
+ * an estimate: it is 24 MB with the options of `npm start`, and up to 96 MB without them.
+ */
 const YOUNG_GENERATION_BYTES = 48 * 1024 * 1024
 /** Fraction of the remaining heap available to rounds. Storing their facts and garbage collection need the rest. */
 const ROUNDS_SHARE = 0.5

@@ -4,10 +4,10 @@
 
 import { createHash } from 'node:crypto'
 import { closeSync, fsyncSync, openSync } from 'node:fs'
+import { DatabaseSync } from 'node:sqlite'
 import { SQLITE_CORRUPT, SQLITE_NOTADB, sqliteCode } from '../errors.ts'
 import { SCHEMA_VERSION } from '../migrations.ts'
 import { MANIFEST_TABLE, migrate, readSchemaVersion, requireIntact, withDatabase } from '../sqlite-connection.ts'
-import { DatabaseSync } from '../sqlite-driver.ts'
 
 export interface Table {
   readonly name: string

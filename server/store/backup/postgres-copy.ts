@@ -1,6 +1,7 @@
 // Copies all rows between PostgreSQL and a backup file. Every function runs in the caller's transaction.
 
 import type { SQLOutputValue } from 'node:sqlite'
+import { DatabaseSync } from 'node:sqlite'
 import { migrationsFrom, SCHEMA_VERSION } from '../migrations.ts'
 import { connectPostgres } from '../postgres-client.ts'
 import type { PostgresClient } from '../postgres-client.ts'
@@ -8,7 +9,6 @@ import { tryLock } from '../postgres-lock.ts'
 import { hasServerOfVersion1 } from '../postgres-schema.ts'
 import type { SqlValue } from '../sql/sql-program.ts'
 import { columnList, createBackupFile, tablesOfVersion } from './backup-file.ts'
-import { DatabaseSync } from '../sqlite-driver.ts'
 
 /** Rows per round trip. A row is usually small, but a recording's cached facts may take megabytes. */
 const ROWS_PER_BATCH = 100

@@ -58,7 +58,7 @@ export async function startReference(url: string): Promise<{ stop(): Delivery[] 
   const firstArrivals = new Map<number, { atMs: number; uncertaintyMs: number }>()
   const deliveries: Delivery[] = []
   let buffered = Buffer.alloc(0)
-  socket.on('data', chunk => {
+  socket.on('data', (chunk: Buffer) => {
     const atMs = performance.now()
     const uncertaintyMs = timestampUncertaintyMs(atMs)
     buffered = Buffer.concat([buffered, chunk])

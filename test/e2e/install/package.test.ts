@@ -16,8 +16,8 @@ import { openCoach, openReplay, startElection, waitForBoard, waitForDebrief } fr
 import { run, serve } from './shell.ts'
 import type { Output, StartedServer } from './shell.ts'
 
-/** The SQLite driver's binaries are 13 MB of this, and the gzipped copies of the pages 3 MB. */
-const PACKED_BYTES_MAX = 22_000_000
+/** The gzipped copies of the pages are 3 MB of this. */
+const PACKED_BYTES_MAX = 9_000_000
 const PNPM = ['npx', '--yes', 'pnpm@12.31.0']
 
 describe('the npm package', () => {
@@ -51,7 +51,7 @@ describe('the npm package', () => {
     closeLater(() => server.stop())
   }, 300_000)
 
-  test('is at most 22 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
+  test('is at most 9 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
 
   test('depends on exactly the packages that it imports', () => {
     const home = join(installed(), 'netsplit')
@@ -61,10 +61,8 @@ describe('the npm package', () => {
       ([, name = '']) => !isBuiltin(name),
     )
     const { dependencies } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')) as { dependencies: object }
-    // The driver is loaded with `require`, and commander through its typings.
-    expect(new Set(Object.keys(dependencies))).toEqual(
-      new Set(['@photostructure/sqlite', 'commander', ...imported.map(([, name]) => name)]),
-    )
+    // Commander is loaded through its typings.
+    expect(new Set(Object.keys(dependencies))).toEqual(new Set(['commander', ...imported.map(([, name]) => name)]))
   })
 
   test('keeps its data in a per-user folder, and says where', () => {

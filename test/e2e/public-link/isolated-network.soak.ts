@@ -41,7 +41,7 @@ test.skipIf(isUnable)('40 students play a round through a tunnel that is cut twi
     return (await browser.newContext({ viewport: LAPTOP_VIEWPORT, ignoreHTTPSErrors: true })).newPage()
   }
   const trust = { NODE_EXTRA_CA_CERTS: campus.rootCertificate }
-  const settings = { NETSPLIT_DATA: join(campus.folder, 'data'), DATABASE_URL: '', NODE_OPTIONS: '' }
+  const settings = { NETSPLIT_DATA: join(campus.folder, 'data'), DATABASE_URL: '' }
   const view = await newPage('laptop')
   const ana = await newPage('students')
   const press = (name: string) => view.getByRole('button', { name }).click()
@@ -102,7 +102,7 @@ test.skipIf(isUnable)('40 students play a round through a tunnel that is cut twi
   await shoot('8-join', ana)
   await ana.keyboard.press('Enter')
   await ana.locator('.meet-node').waitFor()
-  const program = 'node --import ./scripts/register-ts.js test/e2e/public-link/students.ts'
+  const program = 'node test/e2e/public-link/students.ts'
   const scripts = campus.start(
     'students',
     `${program} https://${RELAY_HOSTNAME} ${code} ${SCRIPTED_STUDENTS}`,

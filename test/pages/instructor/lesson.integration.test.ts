@@ -319,12 +319,7 @@ describe('a lesson', () => {
     await view.waitForText(choose.material({ slides: 1, questions: 1 }))
     const { badLine, inCue, max } = lessonPlanText.wrong
     for (const [good, bad, error] of [
-      // Node 20 does not report the line of an error in JSON.
-      [
-        '"first",',
-        '"first"',
-        process.version.startsWith('v20.') ? lessonPlanText.wrong['not-json'] : badLine({ line: 4 }),
-      ],
+      ['"first",', '"first"', badLine({ line: 4 })],
       ['"option": 1', '"option": 4', `${inCue({ step: 2, cue: 2 })}: "right.option" ${max.number({ bound: 1 })}`],
     ] as const) {
       await upload(new File([(await file.text()).replace(good, bad)], 'bad.json'))

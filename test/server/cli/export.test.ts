@@ -140,7 +140,7 @@ describe('netsplit export', () => {
     [['nothing.jsonl', '--format', 'facts'], 'Cannot read nothing.jsonl: there is no such file or folder.'],
     [
       ['round.jsonl', 'other.jsonl', '--format', 'facts'],
-      `Too many arguments for 'export'. Expected 1 argument but got 2. ${usage}`,
+      `Too many arguments for 'export'. Expected 1 argument but got 2: round.jsonl, other.jsonl. ${usage}`,
     ],
   ])('%j: exits 2 with a one-line error', async (args, message) => {
     expect(await runExport(...args)).toEqual({ status: 2, out: '', err: `netsplit: ${message}\n` })

@@ -64,7 +64,7 @@ describe('netsplit strip', () => {
     [['none.jsonl'], 'Cannot read none.jsonl: there is no such file or folder.'],
     [
       ['round.jsonl', 'plain.jsonl'],
-      "Too many arguments for 'strip'. Expected 1 argument but got 2. Usage: netsplit strip [options] <file>",
+      "Too many arguments for 'strip'. Expected 1 argument but got 2: round.jsonl, plain.jsonl. Usage: netsplit strip [options] <file>",
     ],
   ])('%j is refused in one line', async (args, error) => {
     expect(await netsplit(['strip', ...args], folder)).toEqual({ status: 2, out: '', err: `netsplit: ${error}\n` })

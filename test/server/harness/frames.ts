@@ -1,13 +1,10 @@
-import { WebSocket as PackagedWebSocket } from 'ws'
-
 /**
  * Records the raw WebSocket frames that pages in this process receive. `classroom.ts` imports this module before the
  * Colyseus SDK, which reads the global `WebSocket` when it is loaded.
  */
 let frames: Map<string, Uint8Array[]> | null = null
 
-// Node 20 has no global `WebSocket`.
-class RecordingSocket extends (globalThis.WebSocket ?? PackagedWebSocket) {
+class RecordingSocket extends WebSocket {
   constructor(url: string | URL, protocols?: string | string[]) {
     super(url, protocols)
     if (frames === null) return

@@ -9,21 +9,16 @@ function runAs(version: string, ...args: string[]): { status: number | null; std
 }
 
 describe("the check of Node's version", () => {
-  test.each([
-    ['18.20.8', '20.19'],
-    ['20.18.3', '20.19'],
-    ['21.7.3', '22.12'],
-    ['22.11.0', '22.12'],
-  ])('stops the command on %s, and asks for %s in one sentence', (version, needed) =>
+  test.each(['18.20.8', '24.11.0', '25.9.0'])('stops the command on %s, and asks for 26 in one sentence', version =>
     expect(runAs(version, BUILT_PROGRAM, '--version')).toMatchObject({
       status: 2,
-      stderr: `Netsplit needs Node.js ${needed} or newer, but this is ${version}: install version 24 from https://nodejs.org.\n`,
+      stderr: `Netsplit needs Node.js 26 or newer, but this is ${version}: install it from https://nodejs.org.\n`,
     }),
   )
 
-  test('stops the setup too', () => expect(runAs('18.20.8', 'scripts/setup.js').status).toBe(2))
+  test('stops the setup too', () => expect(runAs('24.11.0', 'scripts/setup.js').status).toBe(2))
 
-  test.each(['20.19.0', '22.12.0', '24.0.0'])('accepts %s', version =>
+  test.each(['26.0.0', '27.1.0'])('accepts %s', version =>
     expect(runAs(version, 'server/infra/node-version.js').status).toBe(0),
   )
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { restoreClass } from '#server/ownership/restore.ts'
@@ -71,8 +71,8 @@ describe('a date is', () => {
   })
 })
 
-test('a clock that is wrong for one day neither advances the confirmed date nor discredits a correct one', () => {
-  fc.assert(
+test('a clock that is wrong for one day neither advances the confirmed date nor discredits a correct one', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -500 * 24, max: 500 * 24 }), fc.integer({ min: 1, max: 24 }), (hours, checks) => {
       const before = hourly(1_000, 1_040)
       const wrong = hourly(1_040, 1_041)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { findUnexplainedRead } from '#server/programs/causality.ts'
 import type { ClientRequest } from '#server/programs/client.ts'
@@ -224,14 +224,14 @@ describe('a counter', () => {
   const adds = [served(100, 'n0', add(11_000)), served(200, 'n1', add(20_500))]
   const partition = aFault('partition', 'n2', 50)
 
-  test('may include exactly the subsets of the indeterminate adds, and no failed one', () => {
+  test('may include exactly the subsets of the indeterminate adds, and no failed one', async () => {
     const small = fc.integer({ min: -9, max: 9 })
     const property = fc.property(fc.array(small, { maxLength: 4 }), small, (deltas, excess) => {
       const sums = deltas.reduce((all, delta) => [...all, ...all.map(sum => sum + delta)], [0])
       const unserved = [failed(300, 'n0', add(1)), ...deltas.map(delta => timedOut(400, 'n0', add(delta)))]
       expect(check(historyOf([...adds, ...unserved, finalRead(31_500 + excess)])) === null).toBe(sums.includes(excess))
     })
-    fc.assert(property, { seed: 1, numRuns: 300 })
+    await fc.assert(property, { seed: 1, numRuns: 300 })
   })
 
   test.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Packr, unpack } from 'msgpackr'
 import { describe, expect, test } from 'vitest'
 import { classifyMsgpack } from '#server/socket/checked-socket.ts'
@@ -19,8 +19,8 @@ function countValues(value: unknown, max: number): number {
 }
 
 describe('classifyMsgpack', () => {
-  test('accepts every JSON value', () => {
-    fc.assert(
+  test('accepts every JSON value', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), value => {
         expect(classifyMsgpack(sdk.pack(value))).not.toBeNull()
       }),
@@ -65,7 +65,7 @@ describe('classifyMsgpack', () => {
     ['deeply nested lists', bytes(...Array.from({ length: 200 }, () => 0x91), 1), 'complex'],
   ])('classifies %s', (_, all, kind) => expect(classifyMsgpack(all)).toBe(kind))
 
-  test('accepts only inputs that decode to no more values than they have bytes', () => {
+  test('accepts only inputs that decode to no more values than they have bytes', async () => {
     const first = fc.constantFrom(
       0x40,
       0x41,
@@ -89,7 +89,7 @@ describe('classifyMsgpack', () => {
       65,
     )
     let plain = 0
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.uint8Array({ maxLength: 40 }),

@@ -1,5 +1,5 @@
 import type { NetworkInterfaceInfo } from 'node:os'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import patches from 'fast-json-patch'
 import { describe, expect, test } from 'vitest'
 import { reachableAddresses } from '#server/infra/reachable-addresses.ts'
@@ -19,8 +19,8 @@ import { memoryStore } from '../store/memory.ts'
 import { propertyRuns } from '../../helpers/sample-sizes.ts'
 
 describe('the simulation clock', () => {
-  test('never jumps or runs backwards when paused, resumed or changed in speed', () => {
-    fc.assert(
+  test('never jumps or runs backwards when paused, resumed or changed in speed', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           fc.tuple(
@@ -65,11 +65,11 @@ const self = (inbox: readonly number[], requests: readonly number[], clockMs: nu
 })
 
 describe("the JSON patch of a node's state", () => {
-  test('transforms the previous state into the new one', () => {
+  test('transforms the previous state into the new one', async () => {
     const lists = fc
       .uniqueArray(fc.integer({ min: 1, max: 40 }), { maxLength: 24 })
       .map(list => [...list].sort((a, b) => a - b))
-    fc.assert(
+    await fc.assert(
       fc.property(lists, lists, lists, lists, fc.nat(), fc.nat(), (a, b, c, d, t, u) => {
         const before = self(a, b, t)
         const after = self(c, d, u)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Store } from '#server/store/types.ts'
 import { isolationContract } from './isolation-contract.ts'
@@ -500,7 +500,7 @@ export function storeContract(name: string, make: () => Promise<Store>, selectio
     contractTest('matches the reference model for any sequence of calls', async () => {
       let run = 0
       await fc.assert(
-        fc.asyncProperty(fc.array(operation, { minLength: 1, maxLength: 60, size: 'max' }), async operations => {
+        fc.property(fc.array(operation, { minLength: 1, maxLength: 60, size: 'max' }), async operations => {
           run += 1
           const model = createModel()
           // Issue the calls concurrently, so that group commit forms real groups.

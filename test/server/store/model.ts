@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Store } from '#server/store/types.ts'
 
 /** The state of one class in the reference model of a store. */

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { ClassLog, NotStoredError } from '#server/round/class-log.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
@@ -106,7 +106,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
     const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })] as const
     let run = 0
     await fc.assert(
-      fc.asyncProperty(script, script, async (first, second) => {
+      fc.property(script, script, async (first, second) => {
         expect(await raceOwners(stores, [first, second], `class ${++run}`)).toEqual([])
       }),
       propertyRuns({ test: 40, soak: 100 }),

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { DatabaseSync } from '#server/store/sqlite-driver.ts'
+import { DatabaseSync } from 'node:sqlite'
 import type { Worker } from 'node:worker_threads'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { PENDING_CALLS_MAX } from '#server/store/limits.ts'
@@ -142,7 +142,7 @@ describe('the SQLite store', () => {
         const store = await openSqliteStore({ folder })
         await store.createClass(aClass('C'))
         await store.append('C', 1, 1, [anInput(1)])
-        // The worker throws on this message. With Node 20's driver, `terminate()` during a query aborts the process.
+        // The worker throws on this message.
         workers[0]?.postMessage(null)
         const pending = Promise.allSettled(
           Array.from({ length: 50 }, (_, index) => store.append('C', 1, index + 2, [anInput(index + 2)])),

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { DatabaseSync } from '#server/store/sqlite-driver.ts'
+import { DatabaseSync } from 'node:sqlite'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { parseDraft } from '#client/model/sheets/draft.ts'
 import { loadRecordingFile } from '#client/pages/replay/load.ts'

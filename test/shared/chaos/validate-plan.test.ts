@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { NODE_SELECTORS } from '#shared/chaos/selectors.ts'
@@ -123,10 +123,10 @@ const plans: fc.Arbitrary<FaultPlan> = fc.nat(8).chain(count =>
 )
 
 describe('plan files', { tags: 'slow' }, () => {
-  test('round-trip through encoding and parsing', () => {
+  test('round-trip through encoding and parsing', async () => {
     const runs = propertyRuns({ test: 500, soak: 2_000 })
     let accepted = 0
-    fc.assert(
+    await fc.assert(
       fc.property(plans, item => {
         const result = parsePlan(missions, encodePlan(item), { mission: lenient })
         // Random nodes may form invalid parameters. An accepted plan must round-trip unchanged.
@@ -563,10 +563,10 @@ describe('parsing corrupted plans', () => {
     return copy
   }
 
-  test('never throws on a mutated value, and reports a path within the plan', { tags: 'slow' }, () => {
+  test('never throws on a mutated value, and reports a path within the plan', { tags: 'slow' }, async () => {
     const paths = pathsIn(plan).slice(1)
     let refused = 0
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...paths),
         fc.constantFrom('replace' as const, 'drop' as const, 'add' as const),
@@ -595,16 +595,16 @@ describe('parsing corrupted plans', () => {
     expect(refused).toBeGreaterThan(1_500)
   })
 
-  test('never throws on mutated text or arbitrary values', { tags: 'slow' }, () => {
+  test('never throws on mutated text or arbitrary values', { tags: 'slow' }, async () => {
     const text = encodePlan(plan)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 5 }), (at, deleteCount, inserted) => {
         const result = parsePlan(missions, text.slice(0, at) + inserted + text.slice(at + deleteCount))
         expect(result.ok ? '.' : formatPlanError(result.error)).toMatch(/\.$/)
       }),
       propertyRuns({ test: 2_000, soak: 10_000 }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything(), value => {
         expect(parsePlan(missions, value).ok).toBe(false)
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { recordAppliedCommand } from '#shared/classroom/class-record.ts'
 import {
@@ -45,7 +45,7 @@ const recordingsFor = (record: ClassRecord) =>
   record.clusters.map((_, index) => ({ recordingId: `r${index}`, seed: index }))
 
 describe('ClassRecord', () => {
-  test('seats every student once, spreads them evenly and fills up with bots', () => {
+  test('seats every student once, spreads them evenly and fills up with bots', async () => {
     expect(
       formClusters(
         Array.from({ length: 36 }, (_, n) => `s${n}`),
@@ -60,7 +60,7 @@ describe('ClassRecord', () => {
         [],
       ),
     ).toBeNull()
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc
           .integer({ min: 3, max: 7 })
@@ -82,8 +82,8 @@ describe('ClassRecord', () => {
     )
   })
 
-  test('students retain their seats between rounds as others join and leave', () => {
-    fc.assert(
+  test('students retain their seats between rounds as others join and leave', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 26 }),
         fc.integer({ min: 3, max: 7 }),

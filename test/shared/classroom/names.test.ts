@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
 import { cleanName, NAME_LENGTH_MAX, suggestName } from '#shared/classroom/names.ts'
@@ -51,8 +51,8 @@ describe('names', () => {
     })
   })
 
-  test('sanitising any input gives a clean, bounded name, and is idempotent', () => {
-    fc.assert(
+  test('sanitising any input gives a clean, bounded name, and is idempotent', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'binary', maxLength: 30 }), fc.string({ unit: 'grapheme', maxLength: 30 })),
         raw => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createClassRecord, startBriefing, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
@@ -35,17 +35,17 @@ const seatings = (count: number) =>
   })
 
 describe('formClusters', { tags: 'slow' }, () => {
-  test('seats everybody once, in clusters with distinct names of which none is empty', () => {
+  test('seats everybody once, in clusters with distinct names of which none is empty', async () => {
     const property = fc.property(seatings(STUDENTS_MAX), ({ students, size, clusters }) => {
       expect(clusters.flatMap(studentsIn).toSorted()).toEqual(students.toSorted())
       expect(clusters.every(cluster => cluster.seats.length === size && studentsIn(cluster).length > 0)).toBe(true)
       expect(new Set(clusters.map(({ name }) => name)).size).toBe(clusters.length)
       expect(clusters.length).toBeLessThanOrEqual(CLUSTERS_MAX)
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
-  test('spreads each table evenly over as few clusters as possible', () => {
+  test('spreads each table evenly over as few clusters as possible', async () => {
     const property = fc.property(attendances(60), sizes, ({ students, tables }, size) => {
       const clusters = formClusters(students, size, [], tables)!
       for (const [table, neighbours] of groupBy(students, id => tables.get(id))) {
@@ -56,10 +56,10 @@ describe('formClusters', { tags: 'slow' }, () => {
         expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)
       }
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
-  test('leaves everybody in their seat, whatever the tables are', () => {
+  test('leaves everybody in their seat, whatever the tables are', async () => {
     const property = fc.property(seatings(60), ({ students, size, before, clusters }) => {
       const placesIn = (seating: readonly SeatedCluster[]): string[] =>
         seating.flatMap(({ name, seats }) =>
@@ -69,17 +69,17 @@ describe('formClusters', { tags: 'slow' }, () => {
         )
       expect(placesIn(clusters)).toEqual(expect.arrayContaining(placesIn(before)))
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
-  test('moves nobody if nothing has changed', () => {
+  test('moves nobody if nothing has changed', async () => {
     const property = fc.property(seatings(60), ({ students, tables, size, clusters }) => {
       expect(formClusters(students.toReversed(), size, clusters, tables)).toEqual(clusters)
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
-  test('without tables, gives each new student the first free seat of the emptiest cluster', () => {
+  test('without tables, gives each new student the first free seat of the emptiest cluster', async () => {
     const property = fc.property(seatings(60), ({ students, size, before }) => {
       const expected = before
         .map(({ seats }) => seats.map(occupant => students.find(id => id === occupant) ?? null))
@@ -91,7 +91,7 @@ describe('formClusters', { tags: 'slow' }, () => {
       }
       expect(formClusters(students, size, before)?.map(({ seats }) => seats)).toEqual(expected)
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
   const hall = idsOf(STUDENTS_MAX)
@@ -170,7 +170,7 @@ describe('tables in a class', () => {
     expect(entered.clusters).toEqual([{ name: 'second', seats: ['s0', 's1', null] }])
   })
 
-  test('never moves another student when a number is entered, changed or cleared during the briefing', () => {
+  test('never moves another student when a number is entered, changed or cleared during the briefing', async () => {
     const changes = fc.array(fc.tuple(fc.constantFrom(...idsOf(12)), fc.option(fc.integer({ min: 1, max: 3 }))))
     const othersOf = ({ clusters }: ClassRecord, student: string): string[] =>
       clusters.flatMap(({ name, seats }) =>
@@ -184,7 +184,7 @@ describe('tables in a class', () => {
         record = next
       }
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
   test("does not let a student undo the instructor's move with a number, in this briefing or the next", () => {

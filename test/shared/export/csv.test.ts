@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { csvDialectFor, formatRow } from '#shared/export/csv-dialect.ts'
 import { toChunks, terminalSafeJson } from '#shared/export/format.ts'
@@ -33,8 +33,8 @@ describe('a CSV row', () => {
     ),
     fc.tuple(fc.constantFrom('=', '+', '-', '@', '\t', '\r', ' '), fc.string()).map(pair => pair.join('')),
   )
-  test('keeps any text on one row and never starts a cell with a formula', () => {
-    fc.assert(
+  test('keeps any text on one row and never starts a cell with a formula', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(hostile, fc.integer(), fc.constant(null)), { minLength: 1, maxLength: 5 }),
         cells => {
@@ -70,9 +70,9 @@ describe('a CSV row', () => {
   test('the test reader rejects malformed CSV', () => expect(() => readCsv('a,"b\r\n')).toThrow('no cell'))
 })
 
-test('JSON and EDN round-trip any text without emitting control characters', () => {
-  fc.assert(
-    fc.property(fc.oneof(fc.jsonValue({ maxDepth: 3, noUnicodeString: false }), hostileText()), value => {
+test('JSON and EDN round-trip any text without emitting control characters', async () => {
+  await fc.assert(
+    fc.property(fc.oneof(fc.jsonValue({ maxDepth: 3, stringUnit: 'binary' }), hostileText()), value => {
       const json = JSON.parse(JSON.stringify(value)) as Parameters<typeof toEdn>[0]
       expect(terminalSafeJson(json)).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
       expect(JSON.parse(terminalSafeJson(json))).toEqual(json)

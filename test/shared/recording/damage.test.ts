@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { recordInputs, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeLine, encodeRecording } from '#shared/recording/format.ts'
@@ -32,8 +32,8 @@ const withEntry = (index: number, content: unknown): string =>
   [...lines.slice(0, index), line(content), ...lines.slice(index + 1)].join('\n') + '\n'
 
 describe('a damaged recording replays up to the damage and reports it', () => {
-  test('a flipped character in any line after the first', () => {
-    fc.assert(
+  test('a flipped character in any line after the first', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: lines.length - 1 }), fc.nat(), (index, where) => {
         const old = lines[index] ?? ''
         const spot = where % old.length
@@ -51,9 +51,9 @@ describe('a damaged recording replays up to the damage and reports it', () => {
     )
   })
 
-  test('a file truncated anywhere after its header', () => {
+  test('a file truncated anywhere after its header', async () => {
     const headerLength = (lines[0] ?? '').length
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: headerLength + 2, max: text.length - 2 }), length => {
         const parsed = parseRecording(text.slice(0, length))
         if (!parsed.ok) throw new Error(parsed.error)
@@ -217,8 +217,8 @@ describe('an invalid recording is rejected with a one-line error', () => {
     expect(!parsed.ok && parsed.error.includes('\n')).toBe(false)
   })
 
-  test('arbitrary bytes are rejected without throwing', () => {
-    fc.assert(
+  test('arbitrary bytes are rejected without throwing', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), bytes => {
         expect(parseRecording(bytes).ok).toBe(false)
       }),
@@ -245,7 +245,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
     expect(replay(round)).toMatchObject({ digestOk: true, damage: null, closed: true })
   })
 
-  test('any well-formed header is either rejected or replays without damage', () => {
+  test('any well-formed header is either rejected or replays without damage', async () => {
     const settings = fc.record({
       nodes: fc.integer({ min: 0, max: 10 }),
       durationMs: fc.integer({ min: 0, max: 40_000 }),
@@ -266,7 +266,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
       },
     }))
     let replayed = 0
-    fc.assert(
+    await fc.assert(
       fc.property(header, item => {
         const parsed = parseRecording(`${line(item)}\n${line({ t: 'watermark', toMs: 30_000 })}\n`)
         if (!parsed.ok) return

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   decodeRecording,
@@ -37,10 +37,10 @@ test('a recording with CRLF line endings decodes the same', () => {
   expect(decode(text.replaceAll('\n', '\r\n'))).toEqual({ ok: true, recording, damage: null })
 })
 
-test('any single-character change is reported by line, and the entries before it survive', () => {
+test('any single-character change is reported by line, and the entries before it survive', async () => {
   const position = fc.nat(text.length - 2)
   const byte = fc.integer({ min: 32, max: 126 }).map(code => String.fromCharCode(code))
-  fc.assert(
+  await fc.assert(
     fc.property(position, fc.oneof(byte, fc.constant(''), fc.constant('\n')), (offset, by) => {
       const damaged = text.slice(0, offset) + by + text.slice(offset + 1)
       if (damaged === text) return

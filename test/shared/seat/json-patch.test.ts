@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { applyPatch } from 'fast-json-patch'
 import { expect, test } from 'vitest'
 import { diffJson } from '#shared/seat/json-patch.ts'
@@ -6,7 +6,7 @@ import { snapshotDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { cloneJson } from '#shared/util/json.ts'
 
-test('an independent JSON Patch library turns `before` into `after` with the patch', { tags: 'slow' }, () => {
+test('an independent JSON Patch library turns `before` into `after` with the patch', { tags: 'slow' }, async () => {
   const keys = fc.constantFrom('a', 'b', 'a/b', 'm~n', '', '0', 'constructor')
   const { value } = fc.letrec<{ value: unknown }>(tie => ({
     value: fc.oneof(
@@ -18,7 +18,7 @@ test('an independent JSON Patch library turns `before` into `after` with the pat
     ),
   }))
   const object = fc.dictionary(keys, value, { maxKeys: 5 })
-  fc.assert(
+  await fc.assert(
     fc.property(object, object, (before, after) => {
       const original = cloneJson(before)
       const expected = JSON.parse(JSON.stringify(after)) as object

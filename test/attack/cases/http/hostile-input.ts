@@ -1,6 +1,6 @@
 import { connect } from 'node:net'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { listAssets } from '#server/http/site/assets.ts'
 import { inBatches } from '../../../helpers/in-batches.ts'
 import { createTestClass, expectOk, until } from '../../../server/harness/classroom.ts'
@@ -54,11 +54,11 @@ export const hostileInput: Attack = {
 
     async function attackListener(url: string, host: string, joinStatus: number): Promise<void> {
       const seed = statuses.length
-      const requests = fc.sample(hostileRequests({ host, code, token, asset }), { seed, numRuns: requestCount })
+      const requests = await fc.sample(hostileRequests({ host, code, token, asset }), { seed, numRuns: requestCount })
       statuses.push(...(await inBatches(requestCount, n => exchange(url, requests[n]!))))
       await rawRequest(`${server.url}/api/ping`).catch(() => until('the end of the server', () => !server.alive))
       assertBlocked(server.alive, `the server ended: ${/^\w*Error: .*/m.exec(server.output)?.[0]}`)
-      for (const frames of fc.sample(hostileFrames, { seed, numRuns: requestCount * JOINS_PER_REQUEST })) {
+      for (const frames of await fc.sample(hostileFrames, { seed, numRuns: requestCount * JOINS_PER_REQUEST })) {
         const { processId, sessionId } = await reserveSeat(server.url, code, studentJoinOptions('', token))
         const upgrade = encodeRequest('GET', `/${processId}/${code}?sessionId=${sessionId}`, {
           host,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ddmin } from '#server/cli/shrink/ddmin.ts'
 import { propertyRuns } from '../../../helpers/sample-sizes.ts'
@@ -22,8 +22,8 @@ const lists = fc.integer({ min: 1, max: 40 }).chain(length =>
 )
 
 describe('delta debugging', () => {
-  test('returns a failing, 1-minimal subsequence', () => {
-    fc.assert(
+  test('returns a failing, 1-minimal subsequence', async () => {
+    await fc.assert(
       fc.property(lists, ({ length, needs }) => {
         const fails = (subset: readonly number[]): boolean =>
           needs.some(need => need.every(item => subset.includes(item)))
@@ -36,8 +36,8 @@ describe('delta debugging', () => {
     )
   })
 
-  test('returns a failing, 1-minimal list for a non-monotonic test', () => {
-    fc.assert(
+  test('returns a failing, 1-minimal list for a non-monotonic test', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 24 }), fc.integer(), (length, salt) => {
         const fails = (subset: readonly number[]): boolean =>
           subset.length === length ||
@@ -50,8 +50,8 @@ describe('delta debugging', () => {
     )
   })
 
-  test('runs at most n^2 + 3n + 1 tests', () => {
-    fc.assert(
+  test('runs at most n^2 + 3n + 1 tests', async () => {
+    await fc.assert(
       fc.property(lists, ({ length, needs }) => {
         let calls = 0
         ddmin(numbers(length), subset => {

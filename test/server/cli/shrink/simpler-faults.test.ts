@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
@@ -45,8 +45,8 @@ function simplest(input: FaultInput): FaultInput {
   return next === undefined ? input : simplest(next)
 }
 
-test('every variant is valid and simpler in exactly one respect', () => {
-  fc.assert(
+test('every variant is valid and simpler in exactly one respect', async () => {
+  await fc.assert(
     fc.property(inputs, input => {
       const before = faultComplexity(input)
       for (const variant of simplerVariants(input, ids)) {

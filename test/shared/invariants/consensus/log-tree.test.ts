@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { EMPTY_LOG, truncateTo, appendEntry, newLogTree, termAt } from '#shared/invariants/consensus/log-tree.ts'
 import type { LogTree } from '#shared/invariants/consensus/log-tree.ts'
@@ -47,14 +47,14 @@ describe('LogTree', () => {
       { numRuns: 300, seed: 8 },
     ))
 
-  test('the comparison detects an off-by-one truncation', () => {
+  test('the comparison detects an off-by-one truncation', async () => {
     const wrong: typeof truncateTo = (tree, log, length) => truncateTo(tree, log, Math.max(0, length - 1))
-    expect(
-      fc.check(
+    await expect(
+      fc.assert(
         fc.property(steps, script => agrees(script, wrong)),
         { numRuns: 300, seed: 8 },
-      ).failed,
-    ).toBe(true)
+      ),
+    ).rejects.toThrow('Property failed')
   })
 
   test('finds any entry of a 100,000-entry log in at most 40 jumps', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { runCommandLine } from '#server/cli/command.ts'
 import {
@@ -60,8 +60,8 @@ describe('the heartbeat experiment', () => {
     expect([...counts]).toContain(String(point?.suspectedPolls))
   })
 
-  test('a longer timeout never raises the suspicion rate or lowers the detection time', { tags: 'slow' }, () => {
-    fc.assert(
+  test('a longer timeout never raises the suspicion rate or lowers the detection time', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 1_000 }),
         fc.double({ min: 0, max: 1, noNaN: true }),

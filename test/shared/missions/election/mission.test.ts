@@ -14,14 +14,14 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { texts } from '#text/missions/election'
 import { messageEvent, nodeA } from './node.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const mission = missions['election'] as Mission
 
 describe('the lease', () => {
-  test('is valid exactly while a majority, including the leader, has acknowledged a heartbeat from the last 14 s', () => {
+  test('is valid exactly while a majority, including the leader, has acknowledged a heartbeat from the last 14 s', async () => {
     const acks = fc.dictionary(fc.constantFrom('B', 'C', 'D', 'E', 'F', 'G'), fc.integer({ min: 60_000, max: 100_000 }))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 3, max: 7 }),
         acks,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compareEntries, insertEntry, compareVectors, orderBookOf } from '#shared/missions/logical-clocks/protocol.ts'
 import { VERBS } from '#shared/missions/logical-clocks/state.ts'
@@ -84,8 +84,8 @@ describe('insertEntry', () => {
   test(
     'builds the same log from any arrival order, even with ties and wrong timestamps',
     tierOf('logical-clocks'),
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(
           operations.chain(all => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }))),
           ([all, shuffled]) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { applyDiskChange, snapshotDisk, diffDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
@@ -24,8 +24,8 @@ const disks = fc
     { term: other, log: log.toSpliced(from, gone, ...added) },
   ])
 
-test('applying a diff reproduces the new disk, and equal disks have an empty diff', { tags: 'slow' }, () => {
-  fc.assert(
+test('applying a diff reproduces the new disk, and equal disks have an empty diff', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(disks, ([before, now]) => {
       expect(applyDiskChange(before, diffDisk(before, now))).toEqual(now)
       expect(applyDiskChange({}, diffDisk({}, now))).toEqual(now)
@@ -66,30 +66,34 @@ test('a snapshot is unaffected by later writes to the disk', () => {
   expect(snapshot).toEqual({ vote: { term: 1 }, log: [{ n: 1 }], immutable: [1] })
 })
 
-test('a snapshot equals a deep copy and shares unchanged values with the previous snapshot', { tags: 'slow' }, () => {
-  fc.assert(
-    fc.property(disks, ([before, now]) => {
-      const previous = cloneJson(before)
-      const expected = cloneJson(now)
-      const copy = snapshotDisk(now, previous)
-      expect(copy).toEqual(expected)
-      expect(previous).toEqual(before)
-      expect(JSON.stringify(copy)).toBe(JSON.stringify(expected))
-    }),
-    { seed: 2, numRuns: RUNS },
-  )
-  const earlier = { log: [{ n: 1 }, { n: 2 }] }
-  const now = { log: [{ n: 1 }, { n: 5 }, { n: 2 }] }
-  const copy = snapshotDisk(now, earlier)
-  expect(
-    (copy['log'] as object[]).map((entry, index) => entry === [earlier.log[0], undefined, earlier.log[1]][index]),
-  ).toEqual([true, false, true])
-  // A snapshot never shares mutable entries with the live disk.
-  expect((copy['log'] as object[]).some(entry => now.log.includes(entry as { n: number }))).toBe(false)
-})
+test(
+  'a snapshot equals a deep copy and shares unchanged values with the previous snapshot',
+  { tags: 'slow' },
+  async () => {
+    await fc.assert(
+      fc.property(disks, ([before, now]) => {
+        const previous = cloneJson(before)
+        const expected = cloneJson(now)
+        const copy = snapshotDisk(now, previous)
+        expect(copy).toEqual(expected)
+        expect(previous).toEqual(before)
+        expect(JSON.stringify(copy)).toBe(JSON.stringify(expected))
+      }),
+      { seed: 2, numRuns: RUNS },
+    )
+    const earlier = { log: [{ n: 1 }, { n: 2 }] }
+    const now = { log: [{ n: 1 }, { n: 5 }, { n: 2 }] }
+    const copy = snapshotDisk(now, earlier)
+    expect(
+      (copy['log'] as object[]).map((entry, index) => entry === [earlier.log[0], undefined, earlier.log[1]][index]),
+    ).toEqual([true, false, true])
+    // A snapshot never shares mutable entries with the live disk.
+    expect((copy['log'] as object[]).some(entry => now.log.includes(entry as { n: number }))).toBe(false)
+  },
+)
 
-test('a snapshot shares the entries of an immutable list, and reuses an unchanged list', { tags: 'slow' }, () => {
-  fc.assert(
+test('a snapshot shares the entries of an immutable list, and reuses an unchanged list', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(disks, ([before, now]) => {
       expect(snapshotDisk(now, cloneJson(before), Object.keys(now))).toEqual(now)
     }),
@@ -106,8 +110,8 @@ test('a snapshot shares the entries of an immutable list, and reuses an unchange
   )
 })
 
-test('sameJson agrees with comparing canonical JSON', () => {
-  fc.assert(
+test('sameJson agrees with comparing canonical JSON', async () => {
+  await fc.assert(
     fc.property(json, json, (one, other) => {
       expect(sameJson(one, other)).toBe(JSON.stringify(one, sortKeys) === JSON.stringify(other, sortKeys))
     }),

@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { cloneJson } from '#shared/util/json.ts'
 import { heapPop, heapPush } from '#shared/sim/engine/event-queue.ts'
 import type { HeapEntry } from '#shared/sim/engine/event-queue.ts'
 
-test('pops by time and then by sequence number, like a sorted list, also across clones', () => {
+test('pops by time and then by sequence number, like a sorted list, also across clones', async () => {
   const step = fc.oneof(fc.record({ push: fc.nat(20) }), fc.constant('pop' as const), fc.constant('clone' as const))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), steps => {
       let heap: HeapEntry[] = []
       let list: HeapEntry[] = []

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { highestAckedByMajority } from '#shared/missions/kit/raft.ts'
 import {
@@ -29,8 +29,8 @@ function slowHash(text: string): number {
 }
 
 describe('hashes', () => {
-  test('cached, repeated, single-character and piecewise hashes match the definition', () => {
-    fc.assert(
+  test('cached, repeated, single-character and piecewise hashes match the definition', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string({ maxLength: 40 }), { minLength: 1, maxLength: 8 }), texts => {
         for (const text of [...texts, ...texts, 'A', '']) {
           expect(hashText(text)).toBe(slowHash(text))
@@ -73,7 +73,7 @@ describe('hashes', () => {
     ).toBe(4)
   })
 
-  test('messages and actions hash like any object, whatever key layout is cached', () => {
+  test('messages and actions hash like any object, whatever key layout is cached', async () => {
     const value = fc.oneof(
       fc.boolean(),
       fc.integer(),
@@ -86,7 +86,7 @@ describe('hashes', () => {
       { kind: fc.constantFrom('a', 'b', 'toString'), ...Object.fromEntries(['x', 'y', 'z'].map(key => [key, value])) },
       { requiredKeys: ['kind'] },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(object, fc.integer(), (item, h) => {
         expect(mixMessage(h, item)).toBe(mixValue(h, item))
         const reversed = Object.fromEntries(Object.entries(item).reverse())
@@ -134,9 +134,9 @@ describe('hashes', () => {
 })
 
 describe('attempt counters', () => {
-  test('count like a map while nothing is evicted', () => {
+  test('count like a map while nothing is evicted', async () => {
     const hash = fc.integer({ min: -40, max: 40 }).map(n => Math.imul(n, 0x9e3779b1))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(hash, { maxLength: 300 }), hashes => {
         const attempts = createAttemptCounters()
         const counts = new Map<number, number>()
@@ -169,8 +169,8 @@ test('a generator with cached purposes gives the same draws as drawBetween', () 
   }
 })
 
-test('hasFired is true exactly for the recorded due times', () => {
-  fc.assert(
+test('hasFired is true exactly for the recorded due times', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { maxLength: TIMER_HISTORY_MAX }), dues => {
       const node = createHarness().sim.world.nodes[0]
       if (node === undefined) throw new Error('the first node is gone')
@@ -190,9 +190,9 @@ test('findInboxIndex agrees with a forward search', () => {
   expect(findInboxIndex([], 1)).toBe(-1)
 })
 
-test('highestAckedByMajority agrees with sorting', () => {
+test('highestAckedByMajority agrees with sorting', async () => {
   const acks = fc.dictionary(fc.constantFrom('A', 'B', 'C', 'D', 'E', 'F'), fc.integer({ min: 0, max: 9 }))
-  fc.assert(
+  await fc.assert(
     fc.property(acks, fc.integer({ min: 2, max: 4 }), (ackTimes, majority) => {
       const sorted = Object.values(ackTimes).sort((a, b) => b - a)
       expect(highestAckedByMajority(ackTimes, majority)).toBe(sorted[majority - 2] ?? null)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { faults } from '#shared/faults/index.ts'
@@ -11,7 +11,7 @@ import { answerCarelessly, runDecisionCards, settingsOf } from '../../missions/c
 
 describe('cloneChanges', () => {
   // With few keys and values, two random documents have much in common.
-  const { json } = fc.letrec(tie => ({
+  const { json } = fc.letrec<{ json: unknown }>(tie => ({
     json: fc.oneof(
       { maxDepth: 3 },
       fc.constantFrom(null, 0, 'a'),
@@ -20,8 +20,8 @@ describe('cloneChanges', () => {
     ),
   }))
 
-  test('equals the value, with its order of keys, and leaves the earlier copy as it was', () => {
-    fc.assert(
+  test('equals the value, with its order of keys, and leaves the earlier copy as it was', async () => {
+    await fc.assert(
       fc.property(json, json, (value, earlier) => {
         const expected = JSON.stringify([value, earlier])
         expect(JSON.stringify([cloneChanges(value, earlier), earlier])).toBe(expected)

@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { cloneJson } from '#shared/util/json.ts'
 
 const text = (value: unknown): string | undefined => JSON.stringify(value)
 
-test('a clone equals a JSON round trip and shares nothing with the original', { tags: 'slow' }, () => {
-  fc.assert(
+test('a clone equals a JSON round trip and shares nothing with the original', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), value => {
       const copy = cloneJson(value)
       expect(text(copy)).toBe(text(value))
