@@ -120,7 +120,8 @@ export const declareSim = (command: Command) =>
         PROGRESS_SECONDS_MAX,
       ).default(10),
     )
-    .option('--no-shrink', 'does not minimise the first failing run')
+    // Commander sets the default of a negated option before the hook that loads this command.
+    .option('--no-shrink', 'does not minimise the first failing run', true)
     .option('--no-out', 'writes no recording; the same as --out -')
     .addHelpText('after', HELP_NOTES)
 
