@@ -243,7 +243,8 @@ function* readLanes(run: TracedRun, scene: Scene): Steps<Lane[]> {
       const self = sim.self(seat)
       const isUp = sim.world.nodes[seat]?.isUp === true
       const waiting = queued[seat] ?? null
-      queued[seat] = cloneJson(mission.story.nextInQueue?.(self) ?? null)
+      // A node that is down has no memory.
+      queued[seat] = isUp ? cloneJson(mission.story.nextInQueue?.(self) ?? null) : null
       const hasAppliedOmitted =
         isUp &&
         waiting !== null &&

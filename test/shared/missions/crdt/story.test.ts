@@ -60,6 +60,13 @@ describe('a wrong Drop in a messy round', tierOf(mission), () => {
     expect(states.filter(state => state.followsOmittedMessage).map(({ label }) => label)).toEqual(['milk D2, saw A1'])
   })
 
+  test('is told while another node is down', () => {
+    const lanes = storiesToCheck(mission, playMessyRound(mission, 4)).flatMap(({ story }) =>
+      story.steps.flatMap(({ diagram }) => diagram.lanes),
+    )
+    expect(lanes.flatMap(({ states }) => states)).toContainEqual(expect.objectContaining({ label: '', tone: 'idle' }))
+  })
+
   test('is not related to the drops of tags that its own had replaced', () => {
     const { related } = playMessyRound(mission, 2).results.incidents.find('3041')!
     expect(related.map(({ mistake }) => mistake.values['tag'])).not.toContain('B2')
