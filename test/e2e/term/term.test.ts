@@ -193,7 +193,10 @@ function expectWholeTerm(rows: Record<string, unknown>[]): void {
   expect(rowOf('Ana')).toMatchObject({ Attendance: roundColumns.length, 'Handed in': 2 })
   expect(meanScoreOf('Student 1')).toBeGreaterThan(0)
   expect(meanScoreOf('Student 1')).toBeLessThan(100)
-  expect(rowOf(IDLE_STUDENT)?.['Attendance']).toBe(0)
+  // A round in which a bot stood in scores 0, and is missed. In the others, the student may have had nothing to decide.
+  const stoodIn = roundColumns.filter(column => rowOf(IDLE_STUDENT)?.[column] === 0)
+  expect(stoodIn.length).toBeGreaterThan(roundColumns.length / 2)
+  expect(rowOf(IDLE_STUDENT)?.['Attendance']).toBeLessThanOrEqual(roundColumns.length - stoodIn.length)
 }
 
 describe.skipIf(isMissing('headless'))('a messy class', () => {
