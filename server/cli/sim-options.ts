@@ -120,7 +120,7 @@ export const declareSim = (command: Command) =>
         PROGRESS_SECONDS_MAX,
       ).default(10),
     )
-    // Commander sets the default of a negated option before the hook that loads this command.
+    // The default must be explicit: commander infers it before it loads this command, and so misses this option.
     .option('--no-shrink', 'does not minimise the first failing run', true)
     .option('--no-out', 'writes no recording; the same as --out -')
     .addHelpText('after', HELP_NOTES)

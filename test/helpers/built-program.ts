@@ -7,7 +7,7 @@ import { REPO_ROOT } from './repo-root.ts'
 export const BUILT_PROGRAM = join(REPO_ROOT, 'lib', 'netsplit.js')
 
 /** Returns this process's environment with `settings`, for the built program. */
-export const programEnvironment = (settings: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv => ({
+export const programEnvironment = (settings: NodeJS.ProcessEnv): NodeJS.ProcessEnv => ({
   ...process.env,
   ...settings,
 })

@@ -8,7 +8,6 @@ import { promisify } from 'node:util'
 import { parse } from '@messageformat/parser'
 import type { Select } from '@messageformat/parser'
 import { globSync } from 'tinyglobby'
-import { programEnvironment } from '../../helpers/built-program.ts'
 import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 /**
@@ -74,5 +73,5 @@ export async function buildWithPseudoLanguage(folder: string): Promise<void> {
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, JSON.stringify(JSON.parse(english, translateEntry)))
   }
-  await promisify(exec)('npm run build:text && npm exec -- vite build', { cwd: folder, env: programEnvironment() })
+  await promisify(exec)('npm run build:text && npm exec -- vite build', { cwd: folder })
 }

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { BUILT_PROGRAM, programEnvironment } from '../../helpers/built-program.ts'
+import { BUILT_PROGRAM } from '../../helpers/built-program.ts'
 
 /** Runs a program on a Node that reports another version. */
 function runAs(version: string, ...args: string[]): { status: number | null; stderr: string } {
   const preload = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '${version}' })`
-  return spawnSync(process.execPath, ['--import', preload, ...args], { encoding: 'utf8', env: programEnvironment() })
+  return spawnSync(process.execPath, ['--import', preload, ...args], { encoding: 'utf8' })
 }
 
 describe("the check of Node's version", () => {

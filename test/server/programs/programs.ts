@@ -11,7 +11,7 @@ import { runProgram } from '#server/programs/run.ts'
 import { workloads } from '#server/programs/workloads/index.ts'
 import { exercises, STARTERS } from '#shared/lesson/exercises.ts'
 import type { StarterLanguage } from '#shared/lesson/exercises.ts'
-import { BUILT_PROGRAM, programEnvironment } from '../../helpers/built-program.ts'
+import { BUILT_PROGRAM } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/cleanup.ts'
 import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
@@ -54,7 +54,7 @@ export const optionsOfExercise = (workload: WorkloadId): string =>
 export function startCommand(workload: WorkloadId, options: string, program: readonly string[]) {
   const out = join(REPO_ROOT, '.cache', 'programs')
   const args = [BUILT_PROGRAM, 'run', workload, ...options.split(' ').filter(Boolean), '--json', '--out', out]
-  const child = execa(process.execPath, [...args, '--', ...program], { env: programEnvironment(), reject: false })
+  const child = execa(process.execPath, [...args, '--', ...program], { reject: false })
   return { child, runs: child.then(({ stdout }) => (JSON.parse(stdout) as RunOutput).runs) }
 }
 
