@@ -1,0 +1,55 @@
+// The set-up of a cluster of bots, which the page `/bots` holds in its address and a lesson stores in a step.
+
+import { nodeCountOf } from '../sim/create-world.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
+import { clusterSizeRange } from './cluster-size.ts'
+
+/** The mission's fault plan, no faults but the user's, or a random plan. */
+export const BOT_FAULTS = ['mission', 'none', 'random'] as const
+
+export interface BotSetup {
+  missionId: string
+  /** The id of the misconception that the bots hold. Absent for the correct rules. */
+  rules?: string | undefined
+  faults: (typeof BOT_FAULTS)[number]
+  /** The number of nodes. Default: the start position's, or else the mission's. */
+  nodes?: number | undefined
+  /** The start position. Default: the misconception's, if it needs one. */
+  position?: string | undefined
+}
+
+/** Returns the numbers of nodes with which bots can play the mission, or its start position. */
+export function botNodeCounts(mission: MissionModel, position: string | undefined): number[] {
+  const { min, max } = clusterSizeRange(mission, position)
+  return Array.from({ length: max - min + 1 }, (_, index) => nodeCountOf(mission, min + index))
+}
+
+/** Returns the start position of a set-up, if it has one. */
+const positionOf = ({ protocol }: MissionModel, { rules = '', position }: BotSetup): string | undefined =>
+  position ?? protocol.misconceptions[rules]?.position
+
+/** Returns the first field of `setup` whose value the mission does not have, or null if bots can play it. */
+export function findInvalidField(mission: MissionModel, setup: BotSetup): 'rules' | 'position' | 'nodes' | null {
+  const { rules, position, nodes } = setup
+  if (rules !== undefined && !Object.hasOwn(mission.protocol.misconceptions, rules)) return 'rules'
+  if (position !== undefined && !Object.hasOwn(mission.setup.positions ?? {}, position)) return 'position'
+  return nodes === undefined || botNodeCounts(mission, positionOf(mission, setup)).includes(nodes) ? null : 'nodes'
+}
+
+/** Returns a valid set-up with its start position and number of nodes filled in. */
+export function completeBotSetup(mission: MissionModel, setup: BotSetup): BotSetup & { nodes: number } {
+  const position = positionOf(mission, setup)
+  const fixedCount = position === undefined ? undefined : mission.setup.positions?.[position]?.nodes
+  return { ...setup, position, nodes: setup.nodes ?? fixedCount ?? mission.setup.nodes.defaultCount }
+}
+
+/**
+ * Returns the set-up after a change of belief. A misconception that needs a start position gets it. Otherwise the
+ * position stays, so that the correct rules meet the same situation.
+ */
+export function withBelief(mission: MissionModel, setup: BotSetup, rules: string | undefined): BotSetup {
+  const needed = mission.protocol.misconceptions[rules ?? '']?.position
+  return needed === undefined
+    ? { ...setup, rules, position: positionOf(mission, setup) }
+    : { ...setup, rules, position: needed, nodes: undefined }
+}
