@@ -161,7 +161,7 @@ export function createLocalLobby(
     sharedLaptops: false,
     realNames: false,
     scoresLive: false,
-    projectorHidesFaults: false,
+    projectorHidesFaults: true,
     standInAfterS: 0,
     readAtMs: 0,
     ...round,

@@ -1,7 +1,6 @@
 import { matchesHash } from '#platform'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
-import { publicFaults } from '#shared/seat/visibility.ts'
-import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
 import { itemKey, formatOccasion } from '#shared/wire/work.ts'
 import { admissionOf } from '#shared/classroom/admission.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
@@ -37,12 +36,6 @@ export async function countSubmissions({ id, store, record }: ClassSession): Pro
   }
 }
 
-function faultsOf({ record, round }: ClassSession, index: number): Pick<ProjectorCluster, 'faults'> {
-  const cluster = record.phase === 'round' ? round?.clusters[index] : undefined
-  const faults = cluster && publicFaults(cluster.sim.world.faults, cluster.mission, record)
-  return faults ? { faults } : {}
-}
-
 function joinsWithOf(record: ClassRecord): ProjectorView['joinsWith'] {
   const open = record.realNames === true ? 'real-name' : 'nickname'
   return ({ open, locked: 'earlier-name', links: 'personal-link' } as const)[admissionOf(record)]
@@ -67,9 +60,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     position,
     chosen,
   } = (phase === 'debrief' ? record.playing?.setup : undefined) ?? record.setup
-  const faults = record.clusters.map((_, cluster) => faultsOf(session, cluster))
-  // The pictures of faults stand beside each cluster's own availability.
-  const service = faults.some(cluster => cluster.faults !== undefined) ? null : scores.projectorService()
+  const service = scores.projectorService()
   const challenge = session.challenges.overview()
   return {
     title,
@@ -101,7 +92,6 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
       })),
       recording: phase === 'debrief' ? (record.playing?.clusters[cluster]?.recordingId ?? null) : null,
       ...(service === null ? scores.projectorView(cluster) : { availability: null, result: null }),
-      ...faults[cluster],
     })),
     ...(service !== null && { service }),
     previous: phase === 'debrief' ? previousResults(record) : null,

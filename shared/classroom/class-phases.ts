@@ -169,7 +169,7 @@ export function startRound(
       }
     }),
   }
-  const { question: _question, shown: _slide, ...rest } = record
+  const { question: _question, shown: _slide, projectorHidesFaults: _mark, ...rest } = record
   const uncounted = isInTrial(record, connected) &&
     !isPracticeRound(record, round) && {
       uncountedRounds: [...(record.uncountedRounds ?? []), roundNumberOf(record, round)],

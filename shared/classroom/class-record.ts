@@ -86,7 +86,7 @@ export interface ClassRecord {
   survey?: unknown
   /** Whether students and the projector view see scores during a round. They reveal what no node could know. */
   scoresLive?: boolean
-  /** Whether the projector view leaves out the running faults. Default: true. */
+  /** False while an instructor view projects a cluster of the round. Each round starts with the default, true. */
   projectorHidesFaults?: boolean
   /**
    * Seconds of inactivity after which a bot stands in for a student. 0 means never. Defaults to `STAND_IN_S_DEFAULT`.

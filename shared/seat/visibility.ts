@@ -1,6 +1,6 @@
 import { clockAt } from '../sim/engine/clock.ts'
-import type { HiddenField, Mission } from '../sim/model/mission.ts'
-import type { ActiveFault, Clock } from '../sim/model/world.ts'
+import type { HiddenField } from '../sim/model/mission.ts'
+import type { Clock } from '../sim/model/world.ts'
 import { unreachable } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mistake } from '../sim/model/mistake.ts'
@@ -44,23 +44,6 @@ interface Viewer {
 /** Returns the part of `fact` that the student's node could know, or null if the node knows nothing of it. */
 export function visibleTo(fact: Fact, viewer: Viewer): VisibleFact | null {
   return withoutHiddenFields(localFactOf(fact, viewer), viewer.hiddenFields)
-}
-
-/** A running fault as the whole room may see it. Its id would tell who started it, and its end lies in the future. */
-export type PublicFault = Pick<ActiveFault, 'type' | 'params' | 'phase'>
-
-/**
- * Returns what the projector view may show of a cluster's running faults, or null if they are withheld: until the
- * instructor asks for them, during a question that they might answer, or if roles are secret, because a silent node
- * without a fault would be a traitor. See docs/decisions/35-the-projector-shows-running-faults.md.
- */
-export function publicFaults(
-  running: readonly ActiveFault[],
-  mission: Mission,
-  { projectorHidesFaults = true, question }: { projectorHidesFaults?: boolean; question?: object },
-): PublicFault[] | null {
-  if (projectorHidesFaults || question !== undefined || mission.setup.secretRoles !== undefined) return null
-  return running.map(({ type, params, phase }) => ({ type, params, phase }))
 }
 
 /** Where a mission's types occur in a visible fact and in `Self`, unless that is only under their own name. */

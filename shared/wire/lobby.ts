@@ -131,7 +131,7 @@ export const Lobby = schema(
     durationMs: t.number(),
     /** Whether scores are shown during a round. */
     scoresLive: t.boolean(),
-    /** Whether the projector view leaves out the running faults. */
+    /** False while an instructor view projects a cluster of the round. */
     projectorHidesFaults: t.boolean(),
     /** Seconds of inactivity after which a bot stands in for a student. 0 means never. */
     standInAfterS: t.number(),

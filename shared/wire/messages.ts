@@ -13,7 +13,6 @@ import type { Phase, RoundLoadState } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/packed-facts.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
-import type { PublicFault } from '../seat/visibility.ts'
 import type { Exercise } from '../classroom/exercises.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/model/types.ts'
 import type { NodeBadge } from '../sim/model/view/screen.ts'
@@ -165,7 +164,7 @@ export type InstructorCommand =
   | { kind: 'dismiss' }
   /** Sets whether students and the projector view see the verdicts during the round or only after it. */
   | { kind: 'scores'; live: boolean }
-  /** Sets whether the projector view leaves out the running faults. */
+  /** Notes whether an instructor view projects a cluster, and so its faults. The server sends the projector neither. */
   | { kind: 'projector-faults'; hidden: boolean }
   /** Runs each unfinished cluster's most backed proposal and closes the challenge, or opens it again. */
   | { kind: 'close-challenge'; on: boolean }
@@ -388,8 +387,6 @@ export interface ProjectorCluster {
   recording: string | null
   /** Present while scores are live, and after the round. */
   result: ClusterResult | null
-  /** Present during a round, unless the faults are withheld. */
-  faults?: readonly PublicFault[]
 }
 /** `GET /api/recordings/ID` returns the recording as text. */
 

@@ -135,7 +135,6 @@ async function tourRound(tour: ClassTour): Promise<void> {
   await command({ kind: 'pause' })
   await stop('student', 'node-paused', '.round-timer .is-paused', [...STUDENT_SCREENS, unscrolled(SHORT_VIEWPORT)])
   await stop('instructor', 'round', '.stage canvas', [...PAGE_SCREENS, ...SMALL_LAPTOPS])
-  await command({ kind: 'projector-faults', hidden: false })
   await stop('projector', 'round', '.projector-timer')
   const late = await visit(`/play?code=${code}&lang=es#name=Luz`)
   await late.getByText(playTextIn('es').noSeatNow).waitFor()

@@ -140,7 +140,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
 }
 
 /** Groups the links that the fault blocks into partitions between two groups of nodes. Most faults yield one. */
-export function findPartitions(
+function findPartitions(
   fault: FaultRef & Pick<ObservedFault, 'links'>,
   nodes: readonly NodeId[],
   phase: number,

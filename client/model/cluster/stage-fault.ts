@@ -44,9 +44,9 @@ function formatLinks(links: StageFault['links'], ids: readonly NodeId[]): string
 
 /**
  * Returns where a fault acts in a cluster with the nodes `ids`, how it is marked, and its label. A type that this
- * version does not have acts nowhere. `labelWithoutNodes` also holds for the same fault on other nodes.
+ * version does not have acts nowhere.
  */
-export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): StageFault & { labelWithoutNodes?: string } {
+export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): StageFault {
   const { id, type, params } = fault
   // A plan's adversary only pauses for the next planned fault, so its end means nothing to the instructor.
   const endsAtMs = isPlannedAdversary(fault) ? null : fault.endsAtMs
@@ -57,7 +57,7 @@ export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): Stage
   const what = faultLabel(fault)
   if (nodes[0] !== undefined) {
     const label = texts.atNodes({ what, nodes: nodes.join(' ') })
-    return { ...common, mark: markAtNode(fault, nodes[0], context), label, labelWithoutNodes: what }
+    return { ...common, mark: markAtNode(fault, nodes[0], context), label }
   }
   if (links[0] === undefined) return { ...common, mark: 'none', label: what }
   const isEverywhere = links.length === ids.length * (ids.length - 1)
@@ -65,5 +65,5 @@ export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): Stage
   if (mark === 'none') return { ...common, mark, label: what }
   // An arrow between the sides of a partition would read as a connection.
   const where = isEverywhere ? texts.everywhere : formatLinks(links, ids).replace('↔', mark === 'partition' ? '|' : '↔')
-  return { ...common, mark, label: texts.atLinks({ what, where }), ...(!isEverywhere && { labelWithoutNodes: what }) }
+  return { ...common, mark, label: texts.atLinks({ what, where }) }
 }

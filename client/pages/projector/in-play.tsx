@@ -2,7 +2,6 @@ import { invariantName } from '#shared/describe/invariant-name.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
-import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { RoundClock } from '../../components/round-clock.tsx'
 import { classTimeMs } from '../../room/class-time.ts'
@@ -48,11 +47,8 @@ function describeStatus(view: ProjectorView, mission: Mission | null): string {
 
 /** The projector view during a round: its time, and the class's streak or else each cluster's service. */
 export function InPlay({ view, link }: InPlayProps) {
-  // Imported on demand, because it needs the definitions of all faults.
-  const module = useLoaded(() => import('./running-faults.tsx'), [])
   const { service, clusters } = view
   const mission = getMissionIfLoaded(view.mission)
-  const showsFaults = clusters.some(({ faults }) => faults !== undefined)
   return (
     <Screen
       class="projector-play"
@@ -73,8 +69,6 @@ export function InPlay({ view, link }: InPlayProps) {
         <p class="projector-secret">{texts.secretRoles}</p>
       ) : service !== undefined ? (
         <ClassServiceView service={service} isLargeClass={isLargeClass(clusters)} />
-      ) : showsFaults && mission && module ? (
-        <module.RunningFaults mission={mission} clusters={clusters} />
       ) : (
         // A round that is still being created has nothing to show.
         clusters.some(({ availability }) => availability !== null) && <ServedShares clusters={clusters} />

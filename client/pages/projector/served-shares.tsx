@@ -6,6 +6,8 @@ import { isSafe } from '#shared/sim/model/results.ts'
 import { texts } from '#text/projector'
 import { isLargeClass } from './layout.ts'
 
+const COLUMNS_MAX = 4
+
 interface Share {
   name: string
   /** Null until a request counts. */
@@ -31,23 +33,16 @@ function sumUp(clusters: readonly ProjectorCluster[]): Share[] {
   ]
 }
 
-interface ServedSharesProps {
-  clusters: readonly ProjectorCluster[]
-  /** A line for each cluster. A result, which it has only if the instructor made scores live, takes its place. */
-  notes?: readonly string[]
-  columnsMax?: number
-}
-
 /** Shows the share of clients that each cluster has served or, for a large class, the total and the extremes. */
-export function ServedShares({ clusters, notes = [], columnsMax = 4 }: ServedSharesProps) {
+export function ServedShares({ clusters }: { clusters: readonly ProjectorCluster[] }) {
   const shares: Share[] = isLargeClass(clusters)
     ? sumUp(clusters)
-    : clusters.map(({ name, availability, result }, index) => ({
+    : clusters.map(({ name, availability, result }) => ({
         name,
         percent: percentOf(availability),
-        note: result === null ? notes[index] : formatVerdict(result),
+        note: result !== null && formatVerdict(result),
       }))
-  const rows = Math.max(1, Math.ceil(shares.length / columnsMax))
+  const rows = Math.max(1, Math.ceil(shares.length / COLUMNS_MAX))
   return (
     <ul class="projector-shares" style={{ '--rows': rows, '--columns': Math.max(1, Math.ceil(shares.length / rows)) }}>
       {shares.map(({ name, percent, note }) => (

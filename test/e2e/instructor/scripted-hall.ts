@@ -6,9 +6,7 @@ import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { overviewOf } from '#shared/lesson/plans/proposals.ts'
 import type { Ballot } from '#shared/lesson/plans/proposals.ts'
-import { exampleParamsOf } from '../../shared/faults/examples.ts'
 import { missions } from '#shared/missions/index.ts'
-import type { PublicFault } from '#shared/seat/visibility.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
@@ -49,12 +47,6 @@ function drawBallot(index: number): Ballot {
   return { proposals: [], voters: [], attempts }
 }
 
-const fault = (type: string, params: PublicFault['params']): PublicFault => ({
-  type,
-  params: { ...exampleParamsOf(type)[0], ...params },
-  phase: 0,
-})
-
 const VOTE: QuestionView = {
   n: 2,
   text: 'A client reads at a node of the minority. Which response is unsafe?',
@@ -86,37 +78,14 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
     recording: null,
     result,
   }))
-  const playing = (faultsOf?: (index: number) => PublicFault[]) => ({
-    phase: 'round' as const,
-    clusters: clusters.map((cluster, index) => ({
-      ...cluster,
-      result: null,
-      ...(faultsOf && { faults: faultsOf(index) }),
-    })),
-  })
-  const shared = [
-    fault('adversary', { from: ids, to: ids }),
-    fault('partition', { side: ids.slice(1, 1 + (size >> 1)) }),
-    fault('loss', { from: ['A'], to: ids.slice(-1), share: 100 }),
-  ]
-  const extras = [
-    fault('latency', { from: ids, to: ids }),
-    fault('bridge', { bridge: 'B', side: ['A'] }),
-    fault('pause', { nodes: ['A'] }),
-  ]
-  const differing = (index: number) => [
-    fault('crash', { nodes: [ids[index % size]!] }),
-    ...extras.slice(index, index + 1),
-  ]
+  const playing = { phase: 'round' as const, clusters: clusters.map(cluster => ({ ...cluster, result: null })) }
   const ballots = new Map(clusters.map(({ name }, index) => [name, drawBallot(index)]))
   const challenge = overviewOf({ missionId: mission.id, status: 'open' }, ballots)
   const screens = [
     ['lobby', { phase: 'lobby' }, '.projector-sea svg'],
     ['briefing', { phase: 'briefing' }, '.projector-brief'],
-    ['faults', playing(() => shared), '.fault-picture-partition'],
-    ['streak', { ...playing(), service: SERVICE }, '.projector-tickets svg'],
-    ['shares', playing(), '.projector-body > .projector-shares'],
-    ['other-faults', playing(differing), '.fault-picture'],
+    ['streak', { ...playing, service: SERVICE }, '.projector-tickets svg'],
+    ['shares', playing, '.projector-body > .projector-shares'],
     ['vote', { question: VOTE }, '.has-result'],
     ['chart', {}, '.result-mark'],
     ['arrows', { round: 2, previous: { round: 1, clusters: resultsOf(1) } }, '.result-previous'],

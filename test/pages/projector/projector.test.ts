@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { texts as controlText } from '#text/lesson-controls'
-import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as playText } from '#text/play'
 import { texts as projectorText } from '#text/projector'
 import { texts as sequenceText } from '#text/sequence'
@@ -13,21 +12,6 @@ import { openClass, openPausedRound } from '../instructor/steps.ts'
 
 describe('the projector view', () => {
   const site = setUpSite()
-
-  test('draws a fault on its link, only while the instructor has that turned on', async () => {
-    const { view, command, openProjector } = await openPausedRound(site, 6)
-    const params = { from: ['B'], to: ['C'], share: 100 }
-    await command({ kind: 'fault', cluster: 1, type: 'loss', params, durationMs: null })
-    const projector = await openProjector()
-    const mark = 'figure [data-mark=loss][data-link="B C"]'
-    const { menu, showFaults, hideFaults } = lessonPlanText.presenter
-    for (const name of [menu, showFaults]) await view.click('button', name)
-    await projector.find('figure', projectorText.faults.inNamed({ names: ['Plover'] }))
-    await projector.find('figure', 'B → C')
-    await projector.find(mark)
-    for (const name of [menu, hideFaults]) await view.click('button', name)
-    await projector.waitForNone(mark)
-  })
 
   test("shows the mission's goal and the streak of the whole class, and names no cluster", async () => {
     const { instructor, openProjector } = await openClass(site, 7)
@@ -78,12 +62,6 @@ describe('the projector view', () => {
     await student.find('.round-timer', time)
     await (await openView()).find('.round-time', time)
     await (await openProjector()).find('.projector-timer', time)
-  })
-
-  test('keeps the place of the pictures while no fault is active', async () => {
-    const { command, openProjector } = await openPausedRound(site, 1)
-    await command({ kind: 'projector-faults', hidden: false })
-    await (await openProjector()).find('.projector-faults', projectorText.faults.none)
   })
 
   test('counts the answers to a question, also that of a student who waits for a node, and names nobody', async () => {

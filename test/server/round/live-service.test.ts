@@ -78,12 +78,9 @@ describe('the streak in the projector view', () => {
     expect(session.record.streaks).toBeUndefined()
   })
 
-  test.each([
-    ['beside the faults', [{ kind: 'projector-faults', hidden: false }]],
-    ['with live scores', [{ kind: 'scores', live: true }]],
-  ] as const)("gives way to each cluster's availability %s", async (_title, commands) => {
+  test("gives way to each cluster's availability with live scores", async () => {
     const { session, run } = await openSmallClass('round')
-    await run(...commands)
+    await run({ kind: 'scores', live: true })
     const { service, clusters } = buildProjectorView(session)
     expect([service, clusters[0]?.availability]).toEqual([undefined, { served: 0, ended: 0 }])
   })

@@ -6,7 +6,7 @@ import { Button, TopBar, formatClassCode } from '../../../components/index.ts'
 import { texts } from '#text/instructor-frame'
 import type { RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { behindMs, elapsedMinutes, LATE_THRESHOLD_MS } from '#shared/lesson/plans/clock.ts'
-import { cueAt, cuePositionsFrom } from '#shared/lesson/plans/cues.ts'
+import { cuePositionsFrom } from '#shared/lesson/plans/cues.ts'
 import { texts as lessonPlanText } from '#text/lesson-plans'
 import { PublicLinkButton } from '../public-link/link-button.tsx'
 import { missionName, runningStepName } from '../lesson/names.ts'
@@ -241,24 +241,6 @@ export function toggleBlank({ session, lobby }: SessionProps): void {
   void session.command({ kind: 'blank', on: lobby.isProjectorBlank !== true })
 }
 
-/** Sets whether the projector view draws the running faults. That gives away the answer of Compare screens. */
-function ProjectorFaultsToggle({ session, lobby: { projectorHidesFaults } }: SessionProps) {
-  const t = lessonPlanText.presenter
-  const running = session.runningPlan.value
-  const skipsScreens =
-    projectorHidesFaults &&
-    running !== null &&
-    cuePositionsFrom(running, running.at, 1).some(position => cueAt(running.plan, position)?.kind === 'screens')
-  return (
-    <Button
-      kind="quiet"
-      onClick={() => void session.command({ kind: 'projector-faults', hidden: !projectorHidesFaults })}
-    >
-      {projectorHidesFaults ? t.showFaults : t.hideFaults} {skipsScreens && <small>{t.skipsScreens}</small>}
-    </Button>
-  )
-}
-
 /** Opens or blanks the projector view, or shows it in this tab. Its label says when the projector is blank. */
 function ProjectorMenu(props: SessionProps) {
   const t = lessonPlanText.presenter
@@ -269,7 +251,6 @@ function ProjectorMenu(props: SessionProps) {
       <Button kind="quiet" pressed={isBlank} onClick={() => toggleBlank(props)}>
         {t.blank} <kbd>{KEY_MAP.blank[0]}</kbd>
       </Button>
-      <ProjectorFaultsToggle {...props} />
       <Button kind="quiet" title={t.oneScreenHint} onClick={toggleOneScreenMode}>
         {t.oneScreen} <kbd>{KEY_MAP.oneScreen[0]}</kbd>
       </Button>

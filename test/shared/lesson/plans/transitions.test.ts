@@ -307,6 +307,11 @@ describe('Compare screens', () => {
   test('returns when the round is played again without projected faults', () =>
     expect(finished(commit(repeatRound(afterProjectedFaults, atMinute(0)))).shown?.slide).toEqual(question))
 
+  test('returns in the next round if the faults were projected until the end', () => {
+    const repeated = commit(repeatRound(end(projectFaults(playing, true)), atMinute(0)))
+    expect(finished(repeated).shown?.slide).toEqual(question)
+  })
+
   test('leads to its answer if the instructor selects it although it was passed over', () => {
     const running = sessionOf(go(afterProjectedFaults, 5))
     expect(cuePositionsFrom(running, running.at, 1)[0]).toEqual({ step: 5, cue: 1 })
