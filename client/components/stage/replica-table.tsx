@@ -1,67 +1,77 @@
+import { useMemo, useRef } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '#text/instructor-view'
+import { replicaColumns } from '../../model/cluster/replica-grid.ts'
+import { findGrouping } from '../../phaser/groups.ts'
+import type { StagePartition } from '../../phaser/scene.ts'
+import { useSize } from '../hooks/use-size.ts'
 import { ColumnHeadings } from '../tables.tsx'
 import './replica-table.css'
 
-/**
- * Returns the columns of the table that compares the nodes' most recent items, such as log entries. The columns are the
- * highest item positions that any node has, as many as the longest row has items. A cell is therefore empty only if its
- * node lacks that item. Returns no columns if the mission's badges have no `recentItems`.
- */
-export function recentItemColumns(badges: readonly NodeBadge[]): number[] {
-  const rows = badges.map(({ recentItems = [] }) => recentItems)
-  const positions = [...new Set(rows.flat().map(([position]) => position))].toSorted((a, b) => a - b)
-  return positions.slice(positions.length - Math.max(0, ...rows.map(({ length }) => length)))
-}
-
 const legends: { readonly [missionId: string]: string } = texts.held.legends
-
-/** The maximum number of numeric columns that fit the narrow layout. */
-const NARROW_COLUMNS_MAX = 6
 
 interface Props {
   mission: Mission
   nodes: readonly NodeId[]
   /** The status summary of each node, in the same order as `nodes`. */
   badges: readonly NodeBadge[]
+  /** The running partitions. The rows are grouped by their sides. */
+  partitions?: readonly StagePartition[]
 }
 
 /** Shows the data that each node really stores, one row per node. Renders nothing if the badges do not include it. */
-export function ReplicaTable({ mission, nodes, badges }: Props) {
-  if (badges.every(({ recentItems }) => recentItems === undefined)) return null
-  const columns = recentItemColumns(badges)
-  const hasText = badges.some(({ recentItems = [] }) => recentItems.some(([, value]) => typeof value !== 'number'))
+export function ReplicaTable(props: Props) {
+  const hasData = props.badges.some(({ recentItems, replicas }) => recentItems !== undefined || replicas !== undefined)
+  return hasData ? <FittedTable {...props} /> : null
+}
+
+/** Returns the nodes in the groups in which the stage draws them. */
+function groupNodes(nodes: readonly NodeId[], partitions: readonly StagePartition[]): (readonly NodeId[])[] {
+  const grouping = findGrouping(nodes, partitions, 1)
+  if (grouping === null) return [nodes]
+  const groups = grouping.groups.map(({ ids }) => ids)
+  return grouping.bridge === null ? groups : groups.toSpliced(1, 0, [grouping.bridge])
+}
+
+function FittedTable({ mission, nodes, badges, partitions = [] }: Props) {
+  const figure = useRef<HTMLElement>(null)
+  const { width } = useSize(figure)
+  const widthEm = useMemo(
+    () => (figure.current === null ? 0 : width / Number.parseFloat(getComputedStyle(figure.current).fontSize)),
+    [width],
+  )
+  const columns = replicaColumns(mission, badges, widthEm)
+  const isKeyed = badges.some(({ replicas }) => replicas !== undefined)
   return (
-    <figure
-      class={hasText ? 'held is-wordy' : columns.length > NARROW_COLUMNS_MAX ? 'held is-wide' : 'held'}
-      aria-label={texts.held.label}
-    >
+    <figure ref={figure} class={isKeyed ? 'held is-keyed' : 'held'} aria-label={texts.held.label}>
       <table>
         <thead>
           <tr>
             <td />
-            <ColumnHeadings titles={columns} />
+            <ColumnHeadings titles={columns.map(({ title }) => title)} />
           </tr>
         </thead>
-        <tbody>
-          {nodes.map((node, seat) => (
-            <tr key={node}>
-              <th scope="row">{node}</th>
-              {columns.map(column => {
-                const [, value, isFinal] =
-                  badges[seat]?.recentItems?.find(([entryColumn]) => entryColumn === column) ?? []
-                return (
-                  <td key={column} class={value === undefined ? '' : isFinal ? 'is-held is-final' : 'is-held'}>
-                    {typeof value === 'object' ? mission.view.describeBadge(value) : value}
-                    {isFinal && <span class="sr-only">, {texts.held.final}</span>}
-                  </td>
-                )
-              })}
-            </tr>
-          ))}
-        </tbody>
+        {groupNodes(nodes, partitions).map(group => (
+          <tbody key={group.join()}>
+            {group.map(node => (
+              <tr key={node}>
+                <th scope="row">{node}</th>
+                {columns.map(({ title, cells }) => {
+                  const cell = cells[nodes.indexOf(node)]
+                  if (!cell) return <td key={title} />
+                  return (
+                    <td key={title} class={cell.mark === null ? 'is-held' : 'is-held is-filled'}>
+                      {cell.text}
+                      {cell.mark !== null && <span class="sr-only">, {texts.held[cell.mark]}</span>}
+                    </td>
+                  )
+                })}
+              </tr>
+            ))}
+          </tbody>
+        ))}
       </table>
       <figcaption>{legends[mission.id]}</figcaption>
     </figure>

@@ -114,7 +114,7 @@ function ClusterStage({
   const badges = isShown ? round.cursor.at(clock.at(performance.now())).badges : []
   return (
     <div class="replay-stage" data-hidden={isShown ? undefined : true} data-text={showsText || undefined}>
-      <ReplicaTable mission={round.mission} nodes={nodes} badges={badges} />
+      <ReplicaTable mission={round.mission} nodes={nodes} badges={badges} partitions={scene().partitions} />
       <Stage
         theme={isProjected ? 'light' : 'dark'}
         scene={scene}

@@ -101,6 +101,8 @@ const FORBIDDEN = [
   'origins',
   'attempts',
   'badge',
+  'badges',
+  'recentItems',
   'instructorView',
   'times',
   'metrics',

@@ -99,7 +99,12 @@ export function ClusterStage(props: ClusterStageProps) {
         )}
       </div>
       <div class="stage-body">
-        <ReplicaTable mission={mission} nodes={cluster.nodes} badges={cluster.badges} />
+        <ReplicaTable
+          mission={mission}
+          nodes={cluster.nodes}
+          badges={cluster.badges}
+          partitions={currentScene().partitions}
+        />
         <Stage
           theme={theme.value}
           label={texts.stage.truth({ cluster: cluster.name })}

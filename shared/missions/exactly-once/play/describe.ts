@@ -1,14 +1,15 @@
 // Puts a node's badge, its messages and the facts into words.
 
 import type { BadgesText, ExactlyOnceText, ViewText } from '#text/missions/exactly-once'
+import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
 import type { Badge } from '../../kit/view.ts'
-import { confirmedKeys, isBank, pendingPayments, purchaseId } from '../protocol.ts'
+import { confirmedKeys, isBank, pendingPayments, purchaseId, unconfirmedPayments } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
-import type { ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
+import type { BankResponse, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
 
 /** Returns whether the bank confirmed `key` after another key of the same purchase. The client may have left. */
 function isDoubleCharge(self: Self, key: string): boolean {
@@ -31,12 +32,33 @@ function describeMessage(self: Self, message: InboxMessage<Message>, t: ViewText
   }
 }
 
-/** Summarises a node for the instructor view. `memory` is empty while the node is crashed. */
+/** A double charge stays on the bank's badge until the ledger has grown by this many entries. */
+const RECENT_CHARGE_COUNT = 6
+
+/** Returns a recent double charge if there is one, and otherwise the bank's latest response. */
+function summarizeBank({ ledger }: Self['disk'], response: BankResponse | null): Coded<BadgesText> {
+  for (const { purchase } of ledger.slice(-RECENT_CHARGE_COUNT).toReversed()) {
+    const count = ledger.filter(entry => entry.purchase === purchase).length
+    if (count > 1) return { code: 'overcharged', purchase, count }
+  }
+  return response === null ? { code: 'bank' } : { code: 'responded', key: response.key, outcome: response.outcome }
+}
+
+/** Shows the bank's queue and ledger, or the payment that a till has tried most often. */
 function badge(self: Self): Badge<BadgesText> {
-  const memory: Partial<Self['memory']> = self.memory
-  if (!isBank(self)) return { fill: 'empty', label: '', summary: { code: 'till' } }
-  const queueLength = memory.queue?.length ?? 0
-  return { fill: 'full', label: String(queueLength), summary: { code: 'bank', queueLength } }
+  // A crashed node's memory is an empty object.
+  const { queue = [], lastResponse = null, attempts }: Partial<Self['memory']> = self.memory
+  if (isBank(self))
+    return { fill: 'full', label: String(queue.length), summary: summarizeBank(self.disk, lastResponse) }
+  const payments = attempts === undefined ? [] : unconfirmedPayments(self)
+  const [keys = []] = payments.map(payment => payment.attempts.keys).toSorted((a, b) => b.length - a.length)
+  const key = keys.at(-1)
+  if (key === undefined) return { fill: 'empty', label: '', summary: { code: 'till' } }
+  return {
+    fill: 'third',
+    label: keys.length === 1 ? '' : `×${keys.length}`,
+    summary: { code: 'attempt', key, attempt: keys.length },
+  }
 }
 
 /** Describes a fact together with what the bank's ledger held, or returns null if the ledger is irrelevant to it. */

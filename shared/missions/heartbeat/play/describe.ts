@@ -31,7 +31,7 @@ function badge({ memory }: { memory: Partial<Self['memory']> }): Badge<BadgesTex
   )
   return {
     fill: suspected.length === 0 ? 'empty' : 'third',
-    label: suspected.length === 0 ? '' : `?${suspected.join('')}`,
+    label: suspected.length === 0 ? '' : `?${suspected.length > 4 ? suspected.length : suspected.join('')}`,
     summary: suspected.length === 0 ? { code: 'trustsAll' } : { code: 'suspects', peers: suspected.join(' ') },
   }
 }

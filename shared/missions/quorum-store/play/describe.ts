@@ -3,7 +3,6 @@
 import type { KitText } from '#text/missions/kit'
 import type { BadgesText, InvariantsText, QuorumStoreText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
@@ -20,23 +19,29 @@ function argumentsOf(message: Message) {
   return { ...message, value: message.versionedValue.value, version: message.versionedValue.version[0] }
 }
 
-function badgeOfSubject({ registers }: Partial<Self['disk']>, key: string): { summary: Coded<BadgesText> } {
+function badgeOfSubject(
+  { registers }: Partial<Self['disk']>,
+  key: string,
+): Pick<Badge<BadgesText>, 'label' | 'summary'> {
   const { value, version } = registers?.[key] ?? UNWRITTEN
-  return { summary: { code: 'holds', key, value, version: version[0] } }
+  return { label: `v${version[0]}`, summary: { code: 'holds', key, value } }
 }
 
-/** Shows the node's version of the key that clients use most, so that a class can compare the replicas. */
+/** Shows the node's replicas of the current keys, and singles out the key that clients use most. */
 function badge(self: Self): Badge<BadgesText> {
   const memory: Partial<Self['memory']> = self.memory
   // A crashed node's memory is an empty object.
-  const count = Object.keys(memory.coordinations ?? {}).length === 0 ? 0 : activeRequests(self).length
-  const [key] = keysInEpoch(currentEpoch(self.timings))
+  const isCoordinating = Object.keys(memory.coordinations ?? {}).length > 0 && activeRequests(self).length > 0
+  const [hotKey] = keysInEpoch(currentEpoch(self.timings))
   const { readQuorum, writeQuorum } = quorumSizes(self.timings)
   return {
-    fill: count === 0 ? 'empty' : 'third',
-    label: count === 0 ? '' : String(count),
-    ...badgeOfSubject(self.disk, key),
+    fill: isCoordinating ? 'third' : 'empty',
+    ...badgeOfSubject(self.disk, hotKey),
     quorumSize: Math.max(readQuorum, writeQuorum),
+    replicas: Object.entries({ [hotKey]: UNWRITTEN, ...self.disk.registers })
+      // The epoch follows a key's letter.
+      .filter(([key]) => key.slice(1) === hotKey.slice(1))
+      .map(([key, { value, version }]) => [key, value, version]),
   }
 }
 

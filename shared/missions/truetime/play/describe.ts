@@ -2,13 +2,14 @@
 
 import type { BadgesText, TruetimeText } from '#text/missions/truetime'
 import { formatByKind } from '../../../i18n/message.ts'
+import { fail } from '../../../sim/model/assert.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
 import type { Badge } from '../../kit/view.ts'
 import { uncertaintyOf } from '../clock.ts'
 import { intervalNow, uncommittedWrites } from '../queries.ts'
-import { isMaster } from '../state.ts'
+import { isMaster, keyOf } from '../state.ts'
 import type { Message, Self, TrueTimeFactTypes, TrueTimeTypes } from '../state.ts'
 
 /** Returns a message's fields as its text names them. */
@@ -17,16 +18,19 @@ function argumentsOf(message: Message) {
   return message.kind === 'read-reply' ? { ...message, value: message.version.value } : message
 }
 
-/** Shows the node's uncertainty, so that a class can watch it grow. */
+/** Shows the node's uncertainty, and its oldest write in commit wait or else its newest version. */
 function badge(self: Self): Badge<BadgesText> {
   const memory: Partial<Self['memory']> = self.memory
   if (isMaster(self)) return { fill: 'full', label: '', summary: { code: 'master' } }
   // A crashed node's memory is an empty object.
   const interval = memory.bounds === undefined ? null : intervalNow(self)
+  if (interval === null) return { fill: 'empty', label: '±?', summary: { code: 'unknown' } }
+  const [waiting] = uncommittedWrites(self)
+  const { value, timestamp } = waiting ?? self.disk.versions.at(-1) ?? fail('an owner has no version')
   return {
-    fill: interval === null || uncommittedWrites(self).length === 0 ? 'empty' : 'third',
-    label: '',
-    summary: interval === null ? { code: 'unknown' } : { code: 'uncertainty', seconds: uncertaintyOf(interval) },
+    fill: waiting === undefined ? 'empty' : 'third',
+    label: `±${uncertaintyOf(interval)} s`,
+    summary: { code: waiting === undefined ? 'committed' : 'commitWait', key: keyOf(self.id), value, timestamp },
   }
 }
 

@@ -7,6 +7,7 @@ import type { MissionTypes, NodeId, Self } from '../types.ts'
 export interface NodeBadge<Summary = { code: string }> {
   fill: 'empty' | 'third' | 'full'
   isLeader: boolean
+  /** About five characters at most, drawn on the node. */
   label: string
   /** The key of a message under `badges` in the mission's catalogue, with its arguments. Null for no text. */
   summary: Summary | null
@@ -17,6 +18,8 @@ export interface NodeBadge<Summary = { code: string }> {
    * `isFinal` means that the node considers the item permanent. A label with words is coded, as `summary` is.
    */
   recentItems?: readonly (readonly [column: number, label: string | number | Summary, isFinal: boolean])[]
+  /** In a replicated store, the node's replica of each key that it has. Versions are ordered by `compareVersions`. */
+  replicas?: readonly (readonly [key: string, value: string, version: readonly [counter: number, writer: string]])[]
 }
 
 /** Text that may mention durations that depend on the help level. Its arguments are the mission's `timings`. */

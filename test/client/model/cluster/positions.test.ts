@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { findAttentionItems } from '#client/model/cluster/attention.ts'
 import type { ObservedCluster } from '#client/model/cluster/instructor-model.ts'
-import { recentItemColumns } from '#client/components/stage/replica-table.tsx'
+import { recentItemColumns } from '#client/model/cluster/replica-grid.ts'
 import { texts } from '#text/instructor-view'
 import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'

@@ -56,5 +56,5 @@ test('a violated session guarantee gives times as m:ss, and versions without the
 
 test('the badge of a node shows its value and version, so that a class can compare the replicas', () => {
   const node = createNode('B', 8)
-  expect(quorumStore.view.badge(node).summary).toEqual({ code: 'holds', key: 'x', value: '8', version: 8 })
+  expect(quorumStore.view.badge(node)).toMatchObject({ label: 'v8', summary: { code: 'holds', key: 'x', value: '8' } })
 })

@@ -1,0 +1,70 @@
+import { describe, expect, test } from 'vitest'
+import { faults } from '#shared/faults/index.ts'
+import { missions } from '#shared/missions/index.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
+import type { Self } from '#shared/sim/model/types.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+
+const DURATION_MS = 180_000
+
+/** Plays bots under the planned faults. Returns every node's badge at every second, as "label | summary". */
+function sampleBadges(id: string, options: Partial<HeadlessOptions> = {}) {
+  const mission = missions[id]!
+  const plan: HeadlessOptions = {
+    seed: 1,
+    nodes: 5,
+    durationMs: DURATION_MS,
+    rules: 'good',
+    chaos: 'default',
+    ...options,
+  }
+  const { inputs, settings } = playHeadlessRound(mission, plan, () => {})
+  const facts: Fact[] = []
+  const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, plan.seed, settings)
+  const pending = [...inputs]
+  const samples: { atMs: number; self: Self; badge: NodeBadge; text: string }[] = []
+  for (let atMs = 0; atMs < DURATION_MS; atMs += 1_000) {
+    while (pending[0] !== undefined && pending[0].atMs <= atMs) sim.submit(pending.shift()!)
+    sim.runUntil(atMs)
+    for (const { self } of sim.world.nodes) {
+      const badge = mission.view.badge(self)
+      samples.push({ atMs, self, badge, text: `${badge.label} | ${mission.view.describeBadge(badge.summary)}` })
+    }
+  }
+  return { samples, facts, texts: samples.map(({ text }) => text) }
+}
+
+describe('the badges of Retries', () => {
+  test('show a retry with its key, and the bank recognising a duplicate, but no double charge', () => {
+    const { texts } = sampleBadges('exactly-once')
+    expect(texts).toContainEqual(expect.stringMatching(/^×2 \| key c\d-\d+, attempt 2$/))
+    expect(texts).toContainEqual(expect.stringMatching(/bank: c\d-\d+ is a duplicate$/))
+    expect(texts.filter(text => text.includes('twice'))).toEqual([])
+  })
+
+  test('name the purchase that the checker finds charged twice', () => {
+    const { samples, facts } = sampleBadges('exactly-once', { rules: 'new-key' })
+    const violation = facts.find(fact => fact.kind === 'violated')!
+    const next = samples.find(({ atMs, self }) => atMs >= violation.atMs && self.role === 'bank')
+    expect(next?.text).toContain(`bank: ${String(violation.values['purchase'])} charged twice`)
+  })
+})
+
+test('the badge of TrueTime shows a write in commit wait, and then as the newest version', () => {
+  const { texts } = sampleBadges('truetime')
+  const waiting = texts.findIndex(text => text.includes('commit wait'))
+  const [, write] = /^±\d+ s \| commit wait, (. = \d+ at \d+)$/.exec(texts[waiting]!)!
+  expect(texts.findIndex(text => text.endsWith(`| ${write}`))).toBeGreaterThan(waiting)
+})
+
+test.each(Object.keys(missions))('the badges of %s stay short, in the largest cluster', { tags: 'slow' }, id => {
+  const { samples } = sampleBadges(id, { nodes: 7 })
+  for (const { badge, text } of samples) {
+    expect(badge.label.length, text).toBeLessThanOrEqual(5)
+    expect(text.length - badge.label.length, text).toBeLessThanOrEqual(36)
+    expect(JSON.stringify(badge).length, text).toBeLessThanOrEqual(400)
+  }
+})
