@@ -22,6 +22,7 @@ export const KEY_MAP = {
   shorten: ['L'],
   askCard: ['A'],
   // During a round.
+  project: ['V'],
   step: ['S'],
   select: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
   cycle: ['N', 'P'],

@@ -4,7 +4,7 @@
 import { openTabChannel } from '../navigation/tab-channel.ts'
 
 /** The actions whose effect shows on the projector. */
-export const RELAYED_ACTIONS = ['next', 'back', 'blank', 'shorten', 'askCard', 'extend'] as const
+export const RELAYED_ACTIONS = ['next', 'back', 'blank', 'shorten', 'askCard', 'extend', 'project', 'step'] as const
 
 interface Press {
   id: number

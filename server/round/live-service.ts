@@ -5,12 +5,11 @@ import { logger } from '#platform'
 import { ClassServiceFold } from '#shared/analysis/class-service.ts'
 import type { ClassService } from '#shared/analysis/class-service.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { SERVICE_INTERVAL_MS } from '#shared/analysis/class-service.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { runSteps } from '../infra/loop-share.ts'
 import type { Round } from './round.ts'
 
-/** The wall-clock time between two updates. */
-export const SERVICE_INTERVAL_MS = 5_000
 /** With fewer clusters, the students of a safe one would know where a mistake was made. */
 const STREAK_CLUSTERS_MIN = 3
 

@@ -15,6 +15,9 @@ import { isHarmful } from './incidents/ranking.ts'
 import { isServed, watchAvailability } from './served.ts'
 import type { ResultWatcher } from './round-result.ts'
 
+/** The wall-clock time between two updates of what the projector view says about safety. It hides single presses. */
+export const SERVICE_INTERVAL_MS = 5_000
+
 export interface Streak {
   /** The clients served since the last harm. */
   length: number

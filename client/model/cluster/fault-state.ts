@@ -6,6 +6,7 @@ import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts } from '#text/instructor-view'
 import { formatOffset } from './format-metric.ts'
 import type { ObservedFault } from './observed-faults.ts'
+import type { ClusterObserver } from './observer.ts'
 
 /**
  * Describes whether an intermittent fault is currently on, and how far the fault has skewed each clock. Returns null if
@@ -33,6 +34,12 @@ export function describeFaultState(
     .join(', ')
   return [state, skewText === '' ? null : skewText].filter(part => part !== null).join('; ') || null
 }
+
+/** Says how far a node's clock is from true time. Returns null unless a fault has skewed it. */
+export const describeSkew = (observer: ClusterObserver, node: NodeId, nowMs: SimMs): string | null =>
+  observer.skewMs(node, nowMs) === 0
+    ? null
+    : texts.stage.clock({ offset: formatOffset(observer.offsetMs(node, nowMs)) })
 
 /** Describes what a fault did in a live cluster or a replayed round. */
 export const describeEffectOf = (

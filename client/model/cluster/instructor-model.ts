@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import type { ReadonlySignal } from '@preact/signals'
+import type { ReadonlySignal, Signal } from '@preact/signals'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { createMetricFolds, foldMissionMetrics } from '#shared/analysis/mission-metrics.ts'
@@ -22,58 +22,29 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
-import type { Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
+import type { FactNo, Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import type { InstructorCluster, ActivePlan, MessagesToClient } from '#shared/wire/messages.ts'
 import { sumBy } from '#shared/util/arithmetic.ts'
-import { createClusterObserver } from './observer.ts'
+import { createClusterClock } from './cluster-clock.ts'
+import type { ClusterClock } from './cluster-clock.ts'
+import { createClusterObserver, PACKET_RETENTION_MS } from './observer.ts'
 import type { ClusterObserver } from './observer.ts'
 import { badgesOfSubject } from './subject-badges.ts'
 
-/** Longest extrapolation past the last server update, in wall-clock ms. After that the displayed time stops. */
-export const EXTRAPOLATION_MS_MAX = 1_500
-/** Backward steps smaller than this, in simulated ms, are treated as network jitter and ignored. */
-const JITTER_MS_MAX = 1_000
-
-/**
- * Estimates a cluster's simulated time between server updates. The caller passes in the wall-clock time. While the
- * simulation is paused, it returns exactly the last time received.
- */
-export interface ClusterClock {
-  /** Records the simulated time that the server reported. */
-  sync(simMs: SimMs, wallMs: number): void
-  /** Sets the simulated ms per wall-clock ms; 0 while paused. */
-  setSpeed(speed: number, wallMs: number): void
-  at(wallMs: number): SimMs
-}
-
-export function createClusterClock(simMs: SimMs, wallMs: number): ClusterClock {
-  let base = { simMs, wallMs }
-  let speed = 0
-  let displayedMs = simMs
-  const extrapolate = (now: number): SimMs =>
-    base.simMs + Math.min(Math.max(0, now - base.wallMs), EXTRAPOLATION_MS_MAX) * speed
-  return {
-    sync(serverMs, now) {
-      base = { simMs: serverMs, wallMs: now }
-    },
-    setSpeed(next, now) {
-      if (next === speed) return
-      if (speed !== 0) base = { simMs: extrapolate(now), wallMs: now }
-      else base.wallMs = now
-      speed = next
-    },
-    at(now) {
-      const value = extrapolate(now)
-      if (speed === 0 || value > displayedMs || value < displayedMs - JITTER_MS_MAX) displayedMs = value
-      return displayedMs
-    },
-  }
-}
-
-/** How long packets are retained. The instructor view shows only the present. */
-const PACKET_RETENTION_MS = 60_000
 /** Facts retained per cluster, so that the instructor can drop a message that was sent long ago. */
 const RECENT_FACTS_MAX = 4_096
+/** The facts that the stage needs however old they are. */
+const LASTING_KINDS: ReadonlySet<Fact['kind']> = new Set([
+  'fault-started',
+  'fault-toggled',
+  'fault-extended',
+  'fault-ended',
+  'clock-changed',
+  'crashed',
+  'restarted',
+  'paused',
+  'resumed',
+])
 /** Minimum interval between two increments of `version`. */
 export const PANEL_REFRESH_MS = 100
 
@@ -93,6 +64,9 @@ export interface ObservedCluster {
   readonly cluster: number
   readonly name: string
   readonly nodes: readonly NodeId[]
+  readonly clockOffsetsMs: readonly number[]
+  /** Increments at once after each message about the cluster, and after a change of speed or of `shownIncident`. */
+  readonly revision: ReadonlySignal<number>
   readonly observer: ClusterObserver
   /** Indexed by seat. They show the subject of `shownIncident`. The array is replaced whenever a badge changes. */
   readonly badges: readonly NodeBadge[]
@@ -132,6 +106,9 @@ export interface ObservedCluster {
   metrics(): LoadTimeSeries
   /** Returns a recent fact by number, or null if it is no longer retained. */
   fact(n: number): Fact | null
+  readonly factCount: number
+  /** Returns the facts from number `from` on. Of those that are not recent, only faults and their like remain. */
+  factsFrom(from: FactNo): Fact[]
 }
 
 /**
@@ -144,6 +121,8 @@ export interface InstructorModel {
    */
   readonly version: ReadonlySignal<number>
   readonly isRunning: boolean
+  /** Simulated ms per wall-clock ms; 0 while paused. */
+  readonly speed: number
   /** Whether the server has reported that it cannot keep up with the round. */
   readonly isServerOverloaded: boolean
   /** The round's mission. During the debrief, the lobby may already name the next one. */
@@ -168,11 +147,14 @@ export interface InstructorModel {
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] }
 
 interface MutableCluster extends Mutable<ObservedCluster> {
+  revision: Signal<number>
   /** Updates `shownIncident`, or sets it to the one that the instructor has chosen. */
   updateShownIncident(chosen?: Highlight): void
   applyBadges(changed: MessagesToClient['facts']['badges']): void
   applyFacts(facts: readonly PackedFact[]): boolean
 }
+
+const revise = ({ revision }: MutableCluster): void => void (revision.value = revision.peek() + 1)
 
 /** Creates the model of a snapshot's clusters, with their clocks stopped. Another snapshot needs a new model. */
 export function createInstructorModel(
@@ -198,6 +180,9 @@ export function createInstructorModel(
     get isRunning() {
       return speed > 0
     },
+    get speed() {
+      return speed
+    },
     get isServerOverloaded() {
       return isServerOverloaded
     },
@@ -207,6 +192,7 @@ export function createInstructorModel(
       if (cluster === undefined || !cluster.applyFacts(message.facts)) return 'gap'
       if (Object.keys(message.badges).length > 0) cluster.applyBadges(message.badges)
       cluster.clock.sync(message.nowMs, wallMs)
+      revise(cluster)
       if (speed === 0 || message.facts.some(({ kind }) => kind.startsWith('fault-'))) scheduleRefresh()
       return 'taken'
     },
@@ -222,16 +208,19 @@ export function createInstructorModel(
       cluster.incidents = message.incidents ?? cluster.incidents
       cluster.exposed = message.exposed ?? cluster.exposed
       cluster.updateShownIncident()
+      revise(cluster)
       if (speed === 0) scheduleRefresh()
     },
     applyTimes(message, wallMs) {
       isServerOverloaded = message.isOverloaded === true
       if (speed === 0) scheduleRefresh()
       for (const [index, nowMs] of message.nowMs.entries()) clusters[index]?.clock.sync(nowMs, wallMs)
+      clusters.forEach(revise)
     },
     setSpeed(next, wallMs) {
       speed = next
       for (const item of clusters) item.clock.setSpeed(next, wallMs)
+      clusters.forEach(revise)
       scheduleRefresh()
     },
     bestCluster() {
@@ -240,6 +229,7 @@ export function createInstructorModel(
     },
     showIncident(cluster, incident) {
       clusters[cluster]?.updateShownIncident(incident)
+      clusters.forEach(revise)
       version.value++
     },
     violationCount: () => sumBy(clusters, ({ result }) => result.safety.violations),
@@ -264,6 +254,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
   const leaderlessFaults = new Set<string>()
   /** Ring buffer, indexed by fact number. */
   const recentFacts: Fact[] = []
+  const lastingFacts: Fact[] = []
   const packer = new FactPacker()
   let nextFactNo = start.facts[0]?.n ?? 0
   let sentBadges = start.badges
@@ -272,6 +263,8 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     cluster: start.cluster,
     name: start.name,
     nodes,
+    clockOffsetsMs: start.clockOffsetsMs,
+    revision: signal(0),
     badges: start.badges,
     plans: start.plans,
     awaitedMilestone: ({ milestones }, nowMs) =>
@@ -328,6 +321,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
         observed.faultEffects.onFact(fact)
         foldMetrics(metrics, fact, mission)
         recentFacts[fact.n % RECENT_FACTS_MAX] = fact
+        if (LASTING_KINDS.has(fact.kind)) lastingFacts.push(fact)
         foldMissionMetrics(missionMetrics, fact)
         if (fact.kind === 'violated' && isUnsafe(fact)) observed.firstUnsafeMs ??= fact.atMs
         if (fact.kind === 'ended') observed.ended = true
@@ -339,6 +333,14 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     fact: n => {
       const fact = recentFacts[n % RECENT_FACTS_MAX]
       return fact?.n === n ? fact : null
+    },
+    get factCount() {
+      return nextFactNo
+    },
+    factsFrom(from) {
+      const recentFrom = Math.max(from, nextFactNo - RECENT_FACTS_MAX)
+      const recent = Array.from({ length: nextFactNo - recentFrom }, (_, index) => observed.fact(recentFrom + index))
+      return [...lastingFacts.filter(({ n }) => n >= from && n < recentFrom), ...recent.filter(fact => fact !== null)]
     },
     invariantStatuses: nowMs =>
       Object.entries(mission.scoring.invariants)

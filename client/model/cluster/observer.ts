@@ -64,6 +64,8 @@ interface PowerChange {
   lostWrite: boolean
 }
 
+/** How long a view that shows only the present retains packets. */
+export const PACKET_RETENTION_MS = 60_000
 /** Most violations stored per round. */
 const VIOLATIONS_MAX = 500
 /** The ring around a node is full when its student acts and empties over this time. */

@@ -24,6 +24,7 @@ import './lesson/lesson.css'
 import { LobbyPage } from './lobby/lobby.tsx'
 import { MissingSecretPage, OpenClassPage } from './class/open-class.tsx'
 import { PublicLinkNotice } from './public-link/link-button.tsx'
+import { RoundProjection } from './round/project-button.tsx'
 import { RoundView } from './round/round.tsx'
 import { EndLessonDialog, useShowsHome } from './home/home-switch.tsx'
 import { InstructorSession } from './state/session.ts'
@@ -122,6 +123,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   if (lobby.phase === 'closed') return <ClassEndedPage session={session} />
   return (
     <div class="instructor" onClick={releaseFocus}>
+      {lobby.phase === 'round' && <RoundProjection key={lobby.round} session={session} lobby={lobby} />}
       <ErrorBoundary resetKey={`${lobby.round} ${lobby.phase} ${lobby.shown?.sinceMs}`}>
         <PhasePage session={session} lobby={lobby} />
       </ErrorBoundary>

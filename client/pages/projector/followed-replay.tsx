@@ -25,8 +25,9 @@ export function ReplayOrClass({ follower, link, children }: ReplayOrClassProps) 
     [isFollowing],
   )
   // The first view of the class is no step of the lesson.
-  useLayoutEffect(() => (lessonStep === null ? undefined : leave), [lessonStep])
-  useWindowEvent('pagehide', leave)
+  const moveOn = (): void => follower.moveOn(link.view.peek()?.phase === 'round')
+  useLayoutEffect(() => (lessonStep === null ? undefined : moveOn), [lessonStep])
+  useWindowEvent('pagehide', () => follower.close())
   if (followed === null || !module || view?.isBlank === true) return <>{children}</>
   return (
     <ErrorBoundary resetKey={followed.position.fragment}>

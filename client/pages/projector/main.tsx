@@ -18,11 +18,11 @@ import { findUrlKey } from '../../storage/saved-classes.ts'
 import { reloadOnNewCredential } from '../../storage/url-credential.ts'
 
 function ClassProjector({ code, link }: { code: string; link: ProjectorConnection }) {
-  const follower = useMemo(() => new ProjectionFollower(), [])
+  const follower = useMemo(() => new ProjectionFollower(code), [])
   return (
     <>
       <ReplayOrClass follower={follower} link={link}>
-        <ProjectorPage link={link} />
+        <ProjectorPage link={link} cluster={follower.cluster} />
       </ReplayOrClass>
       <ProjectorKeys code={code} follower={follower} />
       <aside class="projector-sign-out">

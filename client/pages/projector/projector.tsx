@@ -1,3 +1,4 @@
+import type { ReadonlySignal } from '@preact/signals'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
@@ -14,6 +15,8 @@ import type { ProjectorView } from '#shared/wire/messages.ts'
 import { classTimeMs } from '../../room/class-time.ts'
 import type { ProjectorConnection } from '../../room/projector-connection.ts'
 import { ruleCardAtLevel } from '#shared/describe/resolve-text.ts'
+import type { ProjectedCluster } from '../../model/cluster/projected-cluster.ts'
+import { ClusterOrClass } from './cluster-or-class.tsx'
 import { InPlay } from './in-play.tsx'
 import { ProjectorLobby } from './lobby.tsx'
 import { formatClassCode } from '../../components/class/code-boxes.tsx'
@@ -45,11 +48,17 @@ export function ProjectorNotice({ title, note = null }: { title: string; note?: 
   )
 }
 
+interface ProjectorPageProps {
+  link: ProjectorConnection
+  /** The cluster that an instructor view projects, if any. */
+  cluster: ReadonlySignal<ProjectedCluster | null>
+}
+
 /**
  * Root of the projector view. Shows what the whole room may see, without student names, and follows the class's phase
  * automatically.
  */
-export function ProjectorPage({ link }: { link: ProjectorConnection }) {
+export function ProjectorPage({ link, cluster }: ProjectorPageProps) {
   const view = link.view.value
   const state = link.state.value
   const isGone = state === 'gone' || state === 'deleted'
@@ -62,7 +71,9 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
   return (
     <>
       <ErrorBoundary resetKey={[view.round, view.phase, view.activeSlide?.sinceMs, view.question?.n].join()}>
-        <PhaseView key={`${view.round} ${view.mission}`} view={view} link={link} />
+        <ClusterOrClass cluster={cluster} view={view}>
+          <PhaseView key={`${view.round} ${view.mission}`} view={view} link={link} />
+        </ClusterOrClass>
       </ErrorBoundary>
       {state !== 'live' && (
         <p class="projector-lost" role="status">

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { SERVICE_INTERVAL_MS } from '#server/round/live-service.ts'
+import { SERVICE_INTERVAL_MS } from '#shared/analysis/class-service.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, factsOf, joinAt, startRound, textOf, until } from '../harness/classroom.ts'
 import { startHeldServer } from '../harness/held-server.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { buildProjectorView } from '#server/http/projector.ts'
-import { SERVICE_INTERVAL_MS } from '#server/round/live-service.ts'
+import { SERVICE_INTERVAL_MS } from '#shared/analysis/class-service.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { openSmallClass } from '../class/small-class.ts'
 

@@ -7,6 +7,7 @@ import { useSize } from '../../../components/hooks/use-size.ts'
 import { connectProjector } from '../../../room/projector-connection.ts'
 import { ProjectorPage } from '../../projector/projector.tsx'
 import { currentResultPart, storyChoices } from '../lesson/navigation.ts'
+import { projectedCluster } from '../state/projection.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { LinkButton } from '../../../components/index.ts'
 import type { PlayedProps } from './played-round.ts'
@@ -16,7 +17,7 @@ import '../../projector/projector.css'
 export function LiveProjectorView({ session }: { session: InstructorSession }) {
   const link = useMemo(() => connectProjector(session.access), [session])
   useEffect(() => () => link.close(), [link])
-  return <ProjectorPage link={link} />
+  return <ProjectorPage link={link} cluster={projectedCluster} />
 }
 
 /** Lays out its children at the size of a projector, and scales them down. */

@@ -49,7 +49,7 @@ function describeRepeat(cluster: ObservedCluster, { type, params, durationMs }: 
 }
 
 /** The faults that take one click. In a mission without a leader, a random node takes the leader's place. */
-function quickFaultsFor(cluster: ObservedCluster) {
+export function quickFaultsFor(cluster: ObservedCluster) {
   const network = [
     { request: partitionOf(['leaders-minority']), description: texts.quick.partition },
     { request: dropOn(ALL_LINKS, DROP_PERCENT), description: texts.quick.drop({ percent: DROP_PERCENT }) },
@@ -83,8 +83,6 @@ interface FaultBarProps extends ClusterProps {
 export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: FaultBarProps) {
   subscribeToClusters(session)
   const count = lobby.clusters.length
-  const running = runningFaultsOfTarget(session, cluster)
-  const idleReason = running.length === 0 ? texts.nothingToHeal : texts.onlyAdversary
   return (
     <section class="fault-bar" aria-label={texts.head}>
       <div class="fault-bar-head">
@@ -119,12 +117,7 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
           </button>
         ))}
         <div class="fault-bar-side">
-          <Button
-            disabledReason={running.every(isPlannedAdversary) ? idleReason : null}
-            onClick={() => void healAll(session, cluster)}
-          >
-            {texts.healAll}
-          </Button>
+          <HealAllButton session={session} cluster={cluster} />
           <button
             type="button"
             class="button button-quiet more-faults-toggle"
@@ -137,6 +130,25 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
         </div>
       </div>
     </section>
+  )
+}
+
+export function HealAllButton({
+  session,
+  cluster,
+  kind = 'plain',
+}: Omit<ClusterProps, 'lobby'> & { kind?: 'plain' | 'quiet' }) {
+  subscribeToClusters(session)
+  const running = runningFaultsOfTarget(session, cluster)
+  const idleReason = running.length === 0 ? texts.nothingToHeal : texts.onlyAdversary
+  return (
+    <Button
+      kind={kind}
+      disabledReason={running.every(isPlannedAdversary) ? idleReason : null}
+      onClick={() => void healAll(session, cluster)}
+    >
+      {texts.healAll}
+    </Button>
   )
 }
 

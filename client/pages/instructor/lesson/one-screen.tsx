@@ -3,9 +3,12 @@ import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/lesson-plans'
 import { LiveProjectorView } from '../between-rounds/preview.tsx'
-import { useKeyActions } from '../../../keys/bindings.ts'
+import { KEY_MAP, useKeyActions } from '../../../keys/bindings.ts'
 import { enterFullScreen } from '../../../navigation/full-screen.ts'
 import { toggleOneScreenMode } from '../frame/frame.tsx'
+import { projectAction } from '../round/project-button.tsx'
+import { ClusterControls } from '../round/projected-here.tsx'
+import { hasSecretRoles, isProjecting } from '../state/projection.ts'
 import { useRoundPrompt } from '../round/prompt.tsx'
 import { extendRound } from '../round/time-controls.tsx'
 import type { SessionProps } from '../state/session.ts'
@@ -13,6 +16,7 @@ import { useConceptCardQuestion } from './card-question.ts'
 import { useNavigation } from './navigation.ts'
 import type { NavAction } from './navigation.ts'
 import { formatStepTimeLeft } from './strip.tsx'
+import './one-screen.css'
 
 /**
  * Shows the projector view, which has no student names, above a row of controls. For an instructor whose only screen is
@@ -41,7 +45,18 @@ export function OneScreenView({ session, lobby }: SessionProps) {
 function RoundButtons(props: SessionProps) {
   const { action, skipVote } = useRoundPrompt(props)
   useKeyActions({ extend: () => extendRound(props.session) })
-  return <StepButtons next={action} skip={skipVote ?? null} />
+  const project = projectAction(props)
+  return (
+    <>
+      {isProjecting.value && <ClusterControls {...props} />}
+      {!hasSecretRoles.value && (
+        <Button kind="quiet" onClick={project.run}>
+          <kbd>{KEY_MAP.project[0]}</kbd> {project.label}
+        </Button>
+      )}
+      <StepButtons next={action} skip={skipVote ?? null} />
+    </>
+  )
 }
 
 function BetweenRoundsButtons(props: SessionProps) {

@@ -13,6 +13,7 @@ import { elapsedMsAt } from '../../../room/lobby-view.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 import { tryOr } from '../../../storage/safe-storage.ts'
 import { getTabItem, setTabItem } from '../../../storage/tab-storage.ts'
+import { isDirecting } from '../state/projection.ts'
 import type { SessionProps } from '../state/session.ts'
 import { currentRunbookState } from './runbook-panel.tsx'
 import { hasPausedVote, pausedVoteOf } from './votes.ts'
@@ -97,16 +98,20 @@ function findPrepared({ session }: SessionProps, text: string): PreparedQuestion
 /** Returns the question that the bottom bar of a round offers now, if any. */
 export function dueQuestion(props: SessionProps): PreparedQuestion | undefined {
   const due = reachedQuestions(props).find(({ isCurrent, ageMs }) => isCurrent && ageMs >= QUESTION_DELAY_MS)
-  if (due === undefined || props.lobby.paused) return undefined
+  if (due === undefined || props.lobby.paused || isDirecting(props)) return undefined
   return (questionStatus(props.lobby, due.text) ?? 'unasked') === 'unasked' ? findPrepared(props, due.text) : undefined
 }
 
-/** Returns the texts of the questions whose moment has passed without a vote or a skip, earliest first. */
+/** Returns the texts of the questions that wait under Ask, because the bottom bar does not offer them. Earliest first. */
 export function missedQuestions(props: SessionProps): string[] {
   const { session, lobby } = props
   const isRunning = lobby.phase === 'round' && session.classView.value !== null
   if (!isRunning && lobby.phase !== 'debrief') return []
-  const current = isRunning ? reachedQuestions(props).find(({ isCurrent }) => isCurrent) : undefined
+  const current = isRunning
+    ? reachedQuestions(props).find(
+        ({ isCurrent, ageMs }) => isCurrent && (ageMs < QUESTION_DELAY_MS || !isDirecting(props)),
+      )
+    : undefined
   return logOf(lobby)
     .questions.filter(({ text, status }) => status === 'unasked' && text !== current?.text && findPrepared(props, text))
     .map(({ text }) => text)

@@ -27,7 +27,7 @@ const SHORTCUTS = [
   [KEY_MAP.oneScreen[0], 'oneScreen'],
   ['1–9', 'select'],
   ['Tab', 'stage'],
-  ...(['cycle', 'step', 'partition', 'nodeView', 'ask', 'students', 'extend'] as const).map(
+  ...(['project', 'cycle', 'step', 'partition', 'nodeView', 'ask', 'students', 'extend'] as const).map(
     action => [KEY_MAP[action].join(', '), action] as const,
   ),
   ['Esc', 'close'],

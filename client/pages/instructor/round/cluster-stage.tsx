@@ -5,7 +5,7 @@ import type { IdleSeat } from '#shared/wire/messages.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { Button, Stage } from '../../../components/index.ts'
 import { ReplicaTable } from '../../../components/stage/replica-table.tsx'
-import { formatOffset } from '../../../model/cluster/format-metric.ts'
+import { describeSkew } from '../../../model/cluster/fault-state.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import type { SceneOptions } from '../../../model/cluster/observer.ts'
 import { playSound } from '../../../sound/index.ts'
@@ -31,6 +31,7 @@ import type { ClusterProps, InstructorSession } from '../state/session.ts'
 import { theme } from '../../../model/theme.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 import { describeIdleSeat } from './headline.tsx'
+import { ProjectButton } from './project-button.tsx'
 import { StageMenu } from './stage-menu.tsx'
 import type { MenuAnchor } from './stage-menu.tsx'
 import { stepToNextEvent } from './time-controls.tsx'
@@ -97,6 +98,7 @@ export function ClusterStage(props: ClusterStageProps) {
             {draggedSide === null ? texts.stage.hint : texts.cut.release({ side: draggedSide, where })}
           </p>
         )}
+        <ProjectButton session={session} lobby={lobby} />
       </div>
       <div class="stage-body">
         <ReplicaTable
@@ -191,11 +193,7 @@ function describeSeats(
       seats[seat]?.playedBy === 'student' || idle.some(idleEntry => idleEntry.seat === seat)
         ? (cluster.lastActionMs(cluster.nodes[seat] ?? '') ?? 0)
         : null,
-    note: (seat, nowMs) => {
-      const node = cluster.nodes[seat] ?? ''
-      if (cluster.observer.skewMs(node, nowMs) === 0) return null
-      return texts.stage.clock({ offset: formatOffset(cluster.observer.offsetMs(node, nowMs)) })
-    },
+    note: (seat, nowMs) => describeSkew(cluster.observer, cluster.nodes[seat] ?? '', nowMs),
   }
 }
 

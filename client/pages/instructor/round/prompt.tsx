@@ -4,6 +4,7 @@
 import type { QuestionView } from '#shared/wire/question.ts'
 import { texts } from '#text/lesson-controls'
 import { texts as lessonPlanText } from '#text/lesson-plans'
+import { texts as viewTexts } from '#text/instructor-view'
 import { texts as voteTexts } from '#text/vote'
 import type { BottomBarProps } from '../frame/frame.tsx'
 import { askQuestion } from '../lesson/poll/poll-sheet.tsx'
@@ -14,13 +15,15 @@ import { nextPollAction, withProjectorRestored } from '../lesson/navigation.ts'
 import { dueQuestion, setQuestionStatus, trackQuestions } from '../lesson/round-questions.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
+import { hasOnlyOwnFaults, hasSecretRoles, isProjecting } from '../state/projection.ts'
+import { projectAction } from './project-button.tsx'
 import { pauseAction } from './time-controls.tsx'
 import { tryOrReport } from '../../../boot/report-errors.ts'
 
 /** The bottom bar stops showing a cue after this long, in simulated ms. */
 const CUE_AGE_MS_MAX = 60_000
 
-type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action' | 'skipVote'>
+type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action' | 'otherAction' | 'skipVote'>
 
 /** Returns the sentence and the action of the bottom bar. If they cannot be computed, it still pauses and resumes. */
 export function useRoundPrompt(props: SessionProps): RoundPrompt {
@@ -49,6 +52,13 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
       prompt: { kind: 'ask', text: due.text },
       action: { label: texts.poll.button, run: () => askQuestion(session, due) },
       skipVote: { label: lessonPlanText.next.skipVote, run: () => setQuestionStatus(lobby, due.text, 'skipped') },
+    }
+  const isUnseen = !isProjecting.value && lobby.projectorHidesFaults && !hasSecretRoles.value
+  if (isUnseen && hasOnlyOwnFaults(session) && lobby.isPractice !== true)
+    return {
+      prompt: { kind: 'note', text: viewTexts.projection.offer },
+      otherAction: projectAction({ session, lobby }),
+      action: pause,
     }
   const running = session.runningPlan.value
   const { cueAges } = currentRunbookState(session, lobby)

@@ -12,6 +12,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
 import { Icon, InvariantStatus, InvariantStatusIcon } from '../../../components/index.ts'
+import { VERDICT_ICONS } from '../../../components/verdict-icons.ts'
 import { formatInvariantStatus } from '../../../model/cluster/format-metric.ts'
 import type { InvariantStatusView } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
@@ -148,14 +149,6 @@ function useHasMoreBelow(panel: RefObject<HTMLElement | null>): boolean {
   }, [])
   return hasMore
 }
-
-const VERDICT_ICONS = {
-  violated: 'broken',
-  'broken-assumption': 'broken',
-  lucky: 'untried',
-  'not-tested': 'untried',
-  safe: 'kept',
-} as const
 
 /** Returns the icon that goes with `formatVerdict`. */
 export const verdictIconOf = (result: JudgedResult) => VERDICT_ICONS[verdictOf(result)]

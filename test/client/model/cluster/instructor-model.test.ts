@@ -1,11 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createTargetContext, dependsOnLeader } from '#shared/chaos/selectors.ts'
-import {
-  createInstructorModel,
-  PANEL_REFRESH_MS,
-  EXTRAPOLATION_MS_MAX,
-  createClusterClock,
-} from '#client/model/cluster/instructor-model.ts'
+import { createClusterClock, EXTRAPOLATION_MS_MAX } from '#client/model/cluster/cluster-clock.ts'
+import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { formatInvariantStatus } from '#client/model/cluster/format-metric.ts'
 import {

@@ -41,7 +41,7 @@ describe('a projection', () => {
   })
 
   test('sends the recording once, and then only positions', () => {
-    const follower = new ProjectionFollower()
+    const follower = new ProjectionFollower('ABCDEF')
     project().publish(recording, at('#t=2'))
     vi.runAllTimers()
     expect(follower.followed.value).toMatchObject({ recording, position: at('#t=2') })
@@ -49,7 +49,7 @@ describe('a projection', () => {
   })
 
   test('ends on both sides, whichever stops it', () => {
-    const follower = new ProjectionFollower()
+    const follower = new ProjectionFollower('ABCDEF')
     for (const stop of [(projection: Projection) => projection.stop(), () => follower.leave()]) {
       const projection = project()
       expect(projection.state.value).toBe('followed')
@@ -61,7 +61,7 @@ describe('a projection', () => {
 
   test('is known to a third tab for as long as a projector view follows it', () => {
     const isProjected = watchProjection()
-    const follower = new ProjectionFollower()
+    const follower = new ProjectionFollower('ABCDEF')
     project()
     expect(isProjected.value).toBe(true)
     follower.leave()
@@ -70,14 +70,14 @@ describe('a projection', () => {
   })
 
   test('ends when another replay takes the projector', () => {
-    const follower = new ProjectionFollower()
+    const follower = new ProjectionFollower('ABCDEF')
     const states = [project(), project()].map(({ state }) => state.value)
     expect(states).toEqual(['off', 'followed'])
     expect(follower.followed.value).not.toBeNull()
   })
 
   test("passes a press in the projector's window to the replay", () => {
-    const follower = new ProjectionFollower()
+    const follower = new ProjectionFollower('ABCDEF')
     const onPress = vi.fn()
     project().onPress = onPress
     follower.press('next')

@@ -1,5 +1,6 @@
 import { texts } from '#text/vote'
 import { Button } from '../../../../components/index.ts'
+import { isDirecting } from '../../state/projection.ts'
 import { subscribeToTicks } from '../../state/session.ts'
 import type { SessionProps } from '../../state/session.ts'
 import { missedQuestions, trackQuestions } from '../round-questions.ts'
@@ -13,9 +14,10 @@ export function AskButton(props: SessionProps) {
   const isVoting = session.question.value !== null
   const missed = isVoting ? [] : missedQuestions(props)
   if (lobby.phase !== 'round' && missed.length === 0) return null
+  const countLabel = lobby.phase === 'round' && isDirecting(props) ? texts.askWaiting : texts.askMissed
   return (
     <Button icon="speech" opensDialog onClick={() => openPoll(session, missed.at(-1))}>
-      {isVoting ? texts.voteButton : missed.length > 0 ? texts.askMissed({ count: missed.length }) : texts.key}
+      {isVoting ? texts.voteButton : missed.length > 0 ? countLabel({ count: missed.length }) : texts.key}
     </Button>
   )
 }

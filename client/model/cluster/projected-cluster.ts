@@ -1,0 +1,94 @@
+// What an instructor view tells a projector view about a cluster. This module alone decides that, and passes on no
+// name, mistake, or mark of a bot or an idle student.
+
+import { isUnsafe } from '#shared/analysis/root-cause.ts'
+import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import { verdictOf } from '#shared/sim/model/results.ts'
+import type { FaultCounts, Verdict } from '#shared/sim/model/results.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
+import { groupBy } from '#shared/util/group-by.ts'
+import type { ObservedCluster } from './instructor-model.ts'
+
+/** What the page that projects a cluster says about it. */
+export interface ClusterCaption {
+  /** Only this class's projector view follows. Null lets any follow. */
+  classCode: string | null
+  /** Whether students play the cluster. A violation then names no node. */
+  isClassRound: boolean
+  title?: string
+  /** Added to the nodes' labels, such as "traitor". */
+  notes?: { readonly [node: NodeId]: string }
+}
+
+/** What stays the same for as long as a cluster is projected. */
+export interface ClusterSetup {
+  missionId: string
+  nodes: readonly NodeId[]
+  clockOffsetsMs: readonly number[]
+}
+
+export interface SafetyStatus {
+  verdict: Verdict
+  heldCount: number
+  untestedCount: number
+  /** The first violation of each invariant. Safety comes before liveness, and then the newest. */
+  violations: readonly (Pick<FactOf<'violated'>, 'invariant'> & Partial<Pick<FactOf<'violated'>, 'values'>>)[]
+}
+
+export interface ClusterState {
+  caption: ClusterCaption
+  nowMs: SimMs
+  /** Simulated ms per wall-clock ms; 0 while paused. */
+  speed: number
+  badges: readonly NodeBadge[]
+  safety: SafetyStatus
+  /** The newest running fault, or else the one that ended last. */
+  latestFault: { start: FactNo; counts: FaultCounts } | null
+}
+
+/** A cluster on the projector. An update appends to `facts`, and replaces this object and its `state`. */
+export interface ProjectedCluster {
+  setup: ClusterSetup
+  facts: Fact[]
+  state: ClusterState
+}
+
+/** These facts tell who plays a node, what they did, or in which role. A violation is told by `SafetyStatus`. */
+const WITHHELD_KINDS: ReadonlySet<Fact['kind']> = new Set([
+  'acted',
+  'refused',
+  'stored',
+  'seat-changed',
+  'secret-roles',
+  'violated',
+])
+
+/** Returns the facts from number `from` on that a projector view may have. */
+export const projectedFactsOf = (cluster: ObservedCluster, from: FactNo): Fact[] =>
+  cluster.factsFrom(from).filter(({ kind }) => !WITHHELD_KINDS.has(kind))
+
+/** Sums up a cluster's invariants. The verdict ignores risky answers and absent students, which would point at people. */
+export function safetyStatusOf(cluster: ObservedCluster, nowMs: SimMs, { isClassRound }: ClusterCaption): SafetyStatus {
+  const { isLucky: _lucky, isUnattended: _unattended, isTooShort: _short, ...safety } = cluster.result.safety
+  const states = cluster.invariantStatuses(nowMs).map(({ status }) => status.state)
+  const violations = [...groupBy(cluster.observer.violations, ({ invariant }) => invariant).values()]
+    .flatMap(all => all.find(isUnsafe) ?? all.slice(0, 1))
+    .toSorted((a, b) => Number(isUnsafe(b)) - Number(isUnsafe(a)) || b.n - a.n)
+  return {
+    verdict: verdictOf({ safety }),
+    heldCount: states.filter(state => state === 'kept').length,
+    untestedCount: states.filter(state => state === 'untried' || state === 'due').length,
+    violations: violations.map(({ invariant, values }) => (isClassRound ? { invariant } : { invariant, values })),
+  }
+}
+
+/** Returns the fault that the projector view reports on. A plan's adversary fills the round, and is left out. */
+export function latestFaultOf({ observer, faultEffects }: ObservedCluster): ClusterState['latestFault'] {
+  const faults = observer.faults.filter(fault => !isPlannedAdversary(fault))
+  const latest =
+    faults.findLast(({ endedMs }) => endedMs === null) ??
+    faults.toSorted((a, b) => (a.endedMs ?? 0) - (b.endedMs ?? 0)).at(-1)
+  return latest === undefined ? null : { start: latest.fact, counts: faultEffects.countsOf(latest.fact) }
+}

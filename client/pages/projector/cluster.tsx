@@ -1,0 +1,162 @@
+// One cluster's true state, large enough for the back row. It needs no class, so a cluster of bots looks the same.
+
+import { useMemo } from 'preact/hooks'
+import type { ReadonlySignal } from '@preact/signals'
+import { describeViolation } from '#shared/describe/facts.ts'
+import { describeFaultEffect } from '#shared/describe/fault-effects.ts'
+import { invariantName } from '#shared/describe/invariant-name.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as all } from '#text/projector'
+import { texts as resultTexts } from '#text/results'
+import { useTick } from '../../components/hooks/use-tick.ts'
+import { InvariantStatusIcon, Stage } from '../../components/index.ts'
+import { VERDICT_ICONS } from '../../components/verdict-icons.ts'
+import { ReplicaTable } from '../../components/stage/replica-table.tsx'
+import { getMissionIfLoaded } from '../../loader/missions.ts'
+import { createClusterClock } from '../../model/cluster/cluster-clock.ts'
+import { describeSkew } from '../../model/cluster/fault-state.ts'
+import { createClusterObserver, PACKET_RETENTION_MS } from '../../model/cluster/observer.ts'
+import type { ClusterObserver, SceneOptions } from '../../model/cluster/observer.ts'
+import type { ClusterSetup, ClusterState, ProjectedCluster } from '../../model/cluster/projected-cluster.ts'
+import type { SafetyStatus } from '../../model/cluster/projected-cluster.ts'
+import { toStageFault } from '../../model/cluster/stage-fault.ts'
+import type { StageScene } from '../../phaser/scene.ts'
+import { classTimeMs } from '../../room/class-time.ts'
+import { JoinAddress, Screen } from './screen.tsx'
+import './projector.css'
+import './cluster.css'
+
+const texts = all.cluster
+
+const TICK_MS = 250
+
+interface ClusterScreenProps {
+  /** It changes many times a second, so the screen reads it at its own pace. */
+  cluster: ReadonlySignal<ProjectedCluster | null>
+}
+
+/** Shows a projected cluster: its faults, the stage, the replicas and the invariants. */
+export function ClusterScreen({ cluster }: ClusterScreenProps) {
+  useTick(TICK_MS)
+  const current = cluster.peek()
+  const mission = current && getMissionIfLoaded(current.setup.missionId)
+  if (current === null || mission === null) return null
+  // A frame may be drawn between a change of cluster and the next render.
+  const read = (): ProjectedCluster => {
+    const latest = cluster.peek()
+    return latest?.setup === current.setup ? latest : current
+  }
+  return <Picture mission={mission} cluster={current} read={read} />
+}
+
+interface PictureProps {
+  mission: Mission
+  cluster: ProjectedCluster
+  read: () => ProjectedCluster
+}
+
+function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
+  const { observer, sceneOf } = useMemo(() => observe(mission, setup), [setup])
+  const scene = sceneOf(read())
+  const { title, classCode, isClassRound } = state.caption
+  const faults = scene.faults.toSorted((a, b) => Number(a.mark === 'none') - Number(b.mark === 'none'))
+  return (
+    <Screen
+      class={faults.some(({ mark }) => mark !== 'none') ? 'projector-cluster has-fault' : 'projector-cluster'}
+      title={faults.length === 0 ? texts.noFault : faults.map(({ label }) => label).join(' · ')}
+      subtitle={title}
+      aside={
+        <span class="projector-timer">
+          {isClassRound && <small>{texts.oneCluster}</small>} <b role="timer">{formatClock(scene.nowMs, 'm:ss')}</b>
+        </span>
+      }
+      footer={
+        <>
+          <p>
+            <b role="status">{state.speed === 0 && texts.paused}</b> {describeLatestFault(observer, setup, state)}
+          </p>
+          {classCode !== null && (
+            <p>
+              <JoinAddress code={classCode} />
+            </p>
+          )}
+        </>
+      }
+    >
+      <Stage theme="light" label={texts.label} scene={() => sceneOf(read())} revision={state} />
+      <div class="projector-cluster-side">
+        <ReplicaTable mission={mission} nodes={setup.nodes} badges={state.badges} />
+        <Safety mission={mission} {...state.safety} />
+      </div>
+    </Screen>
+  )
+}
+
+let observedCount = 0
+
+/** Creates an observer, and a function that brings it up to date and returns the scene of this instant. */
+function observe(mission: Mission, { nodes, clockOffsetsMs }: ClusterSetup) {
+  const observer = createClusterObserver(nodes, mission, PACKET_RETENTION_MS, clockOffsetsMs)
+  const clock = createClusterClock(0, classTimeMs())
+  const key = String(++observedCount)
+  let factCount = 0
+  let applied: { state: ClusterState; options: SceneOptions } | null = null
+
+  function sceneOf({ facts, state }: ProjectedCluster): StageScene {
+    const wallMs = classTimeMs()
+    if (applied?.state !== state) {
+      observer.add(facts.slice(factCount))
+      factCount = facts.length
+      clock.setSpeed(state.speed, wallMs)
+      clock.sync(state.nowMs, wallMs)
+      const note: SceneOptions['note'] = (seat, nowMs) => {
+        const node = nodes[seat] ?? ''
+        return [state.caption.notes?.[node], describeSkew(observer, node, nowMs)].filter(Boolean).join(', ')
+      }
+      applied = { state, options: { isPaused: state.speed === 0, note } }
+    }
+    // Lessons ask which side has a quorum, so the stage does not say.
+    return { ...observer.sceneAt(clock.at(wallMs), state.badges, applied.options), key, quorumSize: undefined }
+  }
+  return { observer, sceneOf }
+}
+
+/** Says when the latest fault ran, and what happened during it. */
+function describeLatestFault(observer: ClusterObserver, { nodes }: ClusterSetup, state: ClusterState): string {
+  const fault = observer.faults.find(({ fact }) => fact === state.latestFault?.start)
+  if (fault === undefined || state.latestFault === null) return ''
+  const { counts } = state.latestFault
+  const { label } = toStageFault(fault, nodes)
+  const { startedMs, endedMs } = fault
+  const withoutRequests = { ...counts, requests: { open: 0, answered: 0, served: 0 } }
+  return [
+    endedMs === null ? texts.since({ label, startedMs }) : texts.ended({ label, startedMs, endedMs }),
+    describeFaultEffect(withoutRequests, { exposed: 0, actsOnNodes: fault.nodes.length > 0 }).counts,
+    counts.requests.open > 0 && texts.served(counts.requests),
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/** Gives the verdict, and explains the first of the violations: by its fact if it has one, or else by its rule. */
+function Safety({ mission, verdict, heldCount, untestedCount, violations }: SafetyStatus & { mission: Mission }) {
+  const [first] = violations
+  return (
+    <section class={verdict === 'violated' ? 'projector-safety is-violated' : 'projector-safety'} role="status">
+      <h2>
+        <InvariantStatusIcon state={VERDICT_ICONS[verdict]} /> {resultTexts.verdicts[verdict]}
+      </h2>
+      {first === undefined ? (
+        <p>{texts.counts({ heldCount, untestedCount })}</p>
+      ) : (
+        <p>
+          <b>{texts.violated({ invariant: invariantName(mission, first.invariant), more: violations.length - 1 })}</b>{' '}
+          {first.values === undefined
+            ? texts.rule({ statement: mission.scoring.invariants[first.invariant]?.statement ?? '' })
+            : describeViolation({ invariant: first.invariant, values: first.values }, mission)}
+        </p>
+      )}
+    </section>
+  )
+}
