@@ -20,6 +20,7 @@ const STANDALONE_PAGES = [
   'demo-view',
   'lab',
   'puzzles',
+  'bots',
   'challenge',
   'cards',
   'sheet',

@@ -1,13 +1,14 @@
 import { language } from '#language'
-import type { WorkerLoadState } from './worker.ts'
+import type { WorkerLoadState, WorkerProgram } from './worker.ts'
 // oxlint-disable-next-line import/default -- Vite provides the URL of the worker's bundle.
 import workerUrl from './worker.ts?worker&url'
 import { downloadOnce, watchLoad } from '../loader/import-chunks.ts'
 import { reloadForMissingFile, waitForFiles } from '../loader/lazy-import.ts'
 
-async function start(): Promise<Worker> {
+async function start(program: WorkerProgram): Promise<Worker> {
   await downloadOnce(workerUrl)
   const worker = new Worker(workerUrl, { type: 'module', name: language })
+  worker.postMessage(program)
   const reaches = (state: WorkerLoadState): Promise<void> =>
     new Promise(resolve => {
       worker.addEventListener('message', event => {
@@ -23,5 +24,5 @@ async function start(): Promise<Worker> {
   return worker
 }
 
-/** Starts the demo's worker, and resolves once it has loaded its program. Its files load like those of `import()`. */
-export const startWorker = (): Promise<Worker> => waitForFiles([workerUrl], start())
+/** Starts a worker, and resolves once it has loaded its program. Its files load like those of `import()`. */
+export const startWorker = (program: WorkerProgram): Promise<Worker> => waitForFiles([workerUrl], start(program))

@@ -1,4 +1,5 @@
-// The entry point of the Web Worker that runs the demo class. The worker's name is its language.
+// The entry point of the Web Worker that runs the demo class or a cluster of bots. The worker's name is its language,
+// and its first message names its program.
 
 import { configureZod } from '../boot/configure-zod.ts'
 import { importChunks } from '../loader/import-chunks.ts'
@@ -20,14 +21,22 @@ async function loadChunks(files: readonly string[]): Promise<void> {
   }
 }
 
-async function run(): Promise<void> {
+/* oxlint-disable no-restricted-imports -- The worker runs the server's own code. */
+const PROGRAMS = {
+  tour: () => import('#server/demo/run-tour.ts'),
+  bots: () => import('#server/demo/run-bots.ts'),
+}
+/* oxlint-enable no-restricted-imports */
+
+export type WorkerProgram = keyof typeof PROGRAMS
+
+async function run({ data: name }: MessageEvent<WorkerProgram>): Promise<void> {
   notifyPage('started')
-  // oxlint-disable-next-line no-restricted-imports -- The demo class runs the server's own code.
-  const program: { receive(event: MessageEvent): unknown } = await import('#server/demo/run-tour.ts')
+  const program: { receive(event: MessageEvent): unknown } = await PROGRAMS[name]()
   addEventListener('message', event => void Promise.resolve(program.receive(event)).catch(reportError))
   notifyPage('ready')
 }
 
 configureZod()
 Object.assign(globalThis, { loadChunks })
-run().catch(reportError)
+addEventListener('message', event => void run(event).catch(reportError), { once: true })

@@ -47,7 +47,7 @@ export class Views {
   /** The latest frame of each role. */
   readonly #frames = new Map<JoinOptions['role'], Frame>()
 
-  constructor(session: ClassSession, intercept: Interceptor) {
+  constructor(session: ClassSession, intercept: Interceptor = message => message) {
     this.#session = session
     this.#intercept = intercept
     session.events = { changed: () => this.#sendLobby(false), gone() {} }
@@ -60,6 +60,12 @@ export class Views {
     this.#frames.set(options.role, frame)
     port.onmessage = ({ data }: MessageEvent<PortMessageToServer>) => this.#guard(this.#receive(frame, data))
     this.#guard(this.#join(frame))
+  }
+
+  /** Sends nothing more to the pages, so that another class can take over their ports. */
+  close(): void {
+    for (const frame of this.#frames.values()) this.#detach(frame)
+    this.#frames.clear()
   }
 
   /** Sends the round's exact time, at which the pages' countdowns stop while the clock is held. */

@@ -1,3 +1,5 @@
+import { unref } from '#platform'
+
 /** Cancels a timer. It does nothing once the timer has fired or been cancelled. */
 export type CancelTimer = () => void
 
@@ -15,7 +17,7 @@ export interface Clock {
 export const systemClock: Clock = {
   now: () => performance.now(),
   after(ms, callback) {
-    const timer = setTimeout(callback, ms).unref()
+    const timer = unref(setTimeout(callback, ms))
     return () => clearTimeout(timer)
   },
   every(ms, callback) {

@@ -4,7 +4,7 @@ import { gzip, logger, nextTurn, missions } from '#platform'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
-import { createHeader, createSettings } from '#shared/recording/header.ts'
+import { createHeader, createSettings, drawBeliefs } from '#shared/recording/header.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startsCooperatively } from '#shared/sim/model/stages.ts'
@@ -25,14 +25,15 @@ export interface OwnedClass {
 
 /** Returns the header of each cluster's recording. The headers depend only on the class record. */
 export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
-  const { missionId: id, stage, level, clusterSize, chosen, position } = playing.setup
+  const { missionId: id, stage, level, clusterSize, chosen, position, rules = '' } = playing.setup
   const mission = missions[id]
   assert(mission !== undefined, `there is no mission ${id}`)
   const { round, roundNumber, durationMs } = playing
   const nodes = nodeCountOf(mission, clusterSize)
   return playing.clusters.map(({ seed, name, playedBy, turn }) => {
+    const beliefs = drawBeliefs(mission, rules, seed, nodes)
     const settings = {
-      ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, chosen),
+      ...createSettings(mission, seed, nodes, durationMs, level, playedBy, beliefs, chosen),
       ...(stage === undefined ? {} : { stage }),
       ...(startsCooperatively(mission, { stage, position, playedBy }) && { isCooperative: true as const }),
       ...(turn === undefined ? {} : { turn }),

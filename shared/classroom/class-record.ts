@@ -209,6 +209,8 @@ export interface RoundSetup {
   minutes?: number | undefined
   chosen?: { readonly [name: string]: number } | undefined
   position?: string | undefined
+  /** The misconception that the bots hold. Only a cluster of bots has one: no command to a server can set it. */
+  rules?: string | undefined
 }
 
 /** `seats` has a student id for each seat, or null for a bot. */

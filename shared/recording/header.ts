@@ -45,6 +45,18 @@ export function createSettings(
   }
 }
 
+/**
+ * Returns the seats that hold the misconception `rules`: all of them, or one that is drawn from the seed. Any other
+ * name stands for the correct rules, and gives none.
+ */
+export function drawBeliefs(mission: MissionModel, rules: string, seed: Seed, nodes: number): Settings['beliefs'] {
+  const misconception = mission.protocol.misconceptions[rules]
+  if (misconception === undefined) return {}
+  const holder = drawBetween(seed, 'who believes it', 0, 0, 0, seatCountOf(mission, nodes) - 1)
+  const seats = misconception.heldBy === 'all' ? Array.from({ length: nodes }, (_, seat) => seat) : [holder]
+  return Object.fromEntries(seats.map(seat => [String(seat), rules]))
+}
+
 export function createHeader(
   mission: MissionModel,
   seed: Seed,

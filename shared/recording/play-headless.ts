@@ -1,4 +1,3 @@
-import { drawBetween } from '../sim/engine/random.ts'
 import type { Level, RoundStart, Seed, Settings, Stage } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
@@ -15,10 +14,9 @@ import { runPlanUntil } from '../chaos/run-plan.ts'
 import { FACTS_PER_DIGEST } from './format.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { RecordingEntry, Recording } from './format.ts'
-import { createHeader, createSettings } from './header.ts'
+import { createHeader, createSettings, drawBeliefs } from './header.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
-import { seatCountOf } from '../sim/create-world.ts'
 
 /**
  * Options for a round that only bots play, without a server. Used by the command line, contract tests and benchmarks.
@@ -70,18 +68,11 @@ export function withStartPosition(mission: MissionModel, options: HeadlessOption
     : { ...options, position, nodes: findStartPosition(mission, position)?.nodes ?? options.nodes }
 }
 
-/**
- * Returns the settings of a round that only bots play. A misconception applies either to all seats or to one seat drawn
- * from the seed.
- */
+/** Returns the settings of a round that only bots play. */
 export function headlessRoundSettings(mission: MissionModel, options: HeadlessOptions): Settings {
   const { seed, nodes, position, parameters } = options
-  const misconception = mission.protocol.misconceptions[options.rules]
-  const holder = drawBetween(seed, 'who believes it', 0, 0, 0, seatCountOf(mission, nodes) - 1)
-  const seats = Array.from({ length: nodes }, (_, seat) => seat)
-  const believers = misconception === undefined ? [] : misconception.heldBy === 'all' ? seats : [holder]
-  const beliefs = Object.fromEntries(believers.map(seat => [String(seat), options.rules]))
-  const playedBy = seats.map(() => 'bot' as const)
+  const beliefs = drawBeliefs(mission, options.rules, seed, nodes)
+  const playedBy = Array.from({ length: nodes }, () => 'bot' as const)
   return {
     ...createSettings(mission, seed, nodes, options.durationMs, options.level ?? 'L2', playedBy, beliefs),
     ...(options.stage && { stage: options.stage, ...mission.stages?.[options.stage]?.settings }),

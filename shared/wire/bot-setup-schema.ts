@@ -1,4 +1,4 @@
-import * as z from 'zod'
+import { z } from 'zod'
 import { BOT_FAULTS } from '../classroom/bot-setup.ts'
 import type { BotSetup } from '../classroom/bot-setup.ts'
 import { NODE_IDS } from '../sim/model/types.ts'

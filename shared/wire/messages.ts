@@ -91,7 +91,7 @@ export interface MessagesToServer {
 
 export type InstructorCommand =
   /** Configures the next round. `minutes` is its wall-clock length and defaults to five. */
-  | ({ kind: 'set-up' } & RoundSetup)
+  | ({ kind: 'set-up' } & Omit<RoundSetup, 'rules'>)
   /** Moves from the lobby or debrief to the briefing. Students keep their seats. */
   | { kind: 'brief' }
   /** Sets the fault plan for the following rounds, between rounds. Null restores the mission's own plans. */

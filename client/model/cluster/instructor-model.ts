@@ -22,7 +22,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
-import type { FactNo, Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
+import type { FactNo, Level, NodeId, MissionTypes, Roles, SimMs } from '#shared/sim/model/types.ts'
 import type { InstructorCluster, ActivePlan, MessagesToClient } from '#shared/wire/messages.ts'
 import { sumBy } from '#shared/util/arithmetic.ts'
 import { createClusterClock } from './cluster-clock.ts'
@@ -81,6 +81,8 @@ export interface ObservedCluster {
   readonly leaderlessFaults: ReadonlySet<string>
   /** Returns when a student last acted at the node, or null if never. */
   lastActionMs(node: NodeId): SimMs | null
+  /** The secret roles of the current period. */
+  readonly secretRoles: Roles
   /** The fault plans that were started and not cancelled. */
   readonly plans: readonly ActivePlan[]
   /**
@@ -291,6 +293,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
       observed.badges = badgesOfSubject(mission, sentBadges, disks, observed.shownIncident?.subject ?? null)
     },
     ended: false,
+    secretRoles: {},
     hasLeaderRole: mission.faults.leaderTracker !== undefined,
     leaders: () => leaders.current(),
     leadersSinceMs: 0,
@@ -324,6 +327,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
         if (LASTING_KINDS.has(fact.kind)) lastingFacts.push(fact)
         foldMissionMetrics(missionMetrics, fact)
         if (fact.kind === 'violated' && isUnsafe(fact)) observed.firstUnsafeMs ??= fact.atMs
+        if (fact.kind === 'secret-roles') observed.secretRoles = fact.roles
         if (fact.kind === 'ended') observed.ended = true
       }
       return true

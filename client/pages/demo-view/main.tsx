@@ -1,10 +1,10 @@
 // One frame of the demo class. It cuts its window off from the server and from the browser's storage, and then loads a
 // real page into it: the one whose URL is in the fragment. That page is built and served as for any class, and does not
-// know that it is in the demo. This script imports only the loader, because the page's modules must run after it.
+// know that it is in the demo. This script imports none of a page's modules, because they must run after it.
 
 import './demo-view.css'
-import type { DemoResponse, MessageFromView, PortMessageToClient, PortMessageToServer } from '#shared/wire/demo.ts'
-import type { Dial } from '../../room/join-room.ts'
+import type { DemoResponse, MessageFromView } from '#shared/wire/demo.ts'
+import { createPortDialer } from '../../room/port-dialer.ts'
 import { download } from '../../loader/download.ts'
 import { lazyImport } from '../../loader/lazy-import.ts'
 import { isAsset, listPageFiles } from '../../loader/page-files.ts'
@@ -29,19 +29,6 @@ function createMemoryStorage(items: Map<string, string>): Storage {
     setItem: (key, value) => void items.set(key, value),
     removeItem: key => void items.delete(key),
     clear: () => items.clear(),
-  }
-}
-
-const dialDemoClass: Dial = async (_code, options, events) => {
-  const port = post({ kind: 'join', options })
-  port.onmessage = ({ data }: MessageEvent<PortMessageToClient>) => {
-    if (data.kind === 'message') events.message(data.type, data.body)
-    else if (data.kind === 'lobby') events.lobby(data.state)
-    else events.closed(data.code, '')
-  }
-  return {
-    send: (type, body) => port.postMessage({ type, body } satisfies PortMessageToServer),
-    close: () => port.close(),
   }
 }
 
@@ -113,7 +100,7 @@ function isolate(storedItems: Map<string, string>): void {
   const fetchFromNetwork = fetch.bind(window)
   window.fetch = (input, init) =>
     typeof input === 'string' && isAsset(input) ? fetchFromNetwork(input, init) : fetchFromDemoClass(input)
-  globalThis.dialDemoClass = dialDemoClass
+  globalThis.dialDemoClass = createPortDialer(options => post({ kind: 'join', options }))
   globalThis.classClock = parent.window.classClock
   redirectLinks()
 }

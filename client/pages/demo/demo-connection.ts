@@ -46,7 +46,7 @@ export class DemoConnection {
   }
 
   #start(moment: Moment, inputs: VisitorInputs): Promise<Worker> {
-    const starting = startWorker().then(worker => {
+    const starting = startWorker('tour').then(worker => {
       worker.addEventListener('message', ({ data }: MessageEvent<MessageFromDemo>) => {
         if (starting !== this.#worker) return
         if (data.kind === 'opened') this.keys.value = data.keys

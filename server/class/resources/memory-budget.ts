@@ -1,4 +1,4 @@
-import { heapBytesMax } from '#platform'
+import { heapBytesMax, unref } from '#platform'
 import { filterHeaviestNetwork } from '../../infra/networks.ts'
 
 /** Heap used by the server without any rounds. */
@@ -45,7 +45,7 @@ export class MemoryBudget {
   }
 
   add(tenant: MemoryTenant): void {
-    if (this.#tenants.size === 0) this.#timer = setInterval(() => this.check(), CHECK_INTERVAL_MS).unref()
+    if (this.#tenants.size === 0) this.#timer = unref(setInterval(() => this.check(), CHECK_INTERVAL_MS))
     this.#tenants.add(tenant)
   }
 

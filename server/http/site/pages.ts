@@ -18,13 +18,13 @@ const API_PATHS = /^\/(?:api|assets|matchmake|servers)(?:\/|$)/i
 /** Paths with another server's route, or with a prefix that is not this server's base path. */
 const MISROUTED_PATHS = /^\/servers\/|^(?!\/api\/)\/.+\/(?:api|matchmake|servers)\//
 const PAGE_PATHS =
-  /^\/(?:(play|instructor|projector|course|lab|puzzles|challenge|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay)(?:\/[^/]+)?)(?:\.html|\/)?$/i
+  /^\/(?:(play|instructor|projector|course|lab|puzzles|bots|challenge|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 /** Up to version 2.0, a round also had a report page, at the same addresses as its replay. */
 const REPORT_PATHS = /^\/report(?:\/[\w-]+)?(?:\.html|\/)?$/i
 
 /** The pages that the public link serves. */
 const STUDENT_PAGES =
-  /^(?:index|missing|play|sheet|homework|replay|course|puzzles|challenge|solo|cards|lab|preflight|privacy)$/
+  /^(?:index|missing|play|sheet|homework|replay|course|puzzles|bots|challenge|solo|cards|lab|preflight|privacy)$/
 
 /** Returns whether a path collides with one of the server's routes, and so cannot be the base path. */
 export const isReservedPath = (path: string): boolean =>

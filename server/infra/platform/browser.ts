@@ -29,6 +29,8 @@ export const sleep: typeof node.sleep = ms =>
     setTimeout(resolve, ms)
   })
 
+export const unref: typeof node.unref = timer => timer
+
 /** Holds only the missions that the demo class has asked for. */
 export const missions: { [id: string]: Mission } = {}
 

@@ -20,6 +20,9 @@ export const loadMission = (_id: string): Promise<void> => Promise.resolve()
 /** Resolves after `ms`, without keeping the process alive. */
 export const sleep = (ms: number): Promise<void> => setTimeout(ms, undefined, { ref: false })
 
+/** Lets the process exit although `timer` is pending, and returns it. */
+export const unref = (timer: NodeJS.Timeout): NodeJS.Timeout => timer.unref()
+
 /** Returns the length of a text in UTF-8. */
 export const byteLength = (text: string): number => Buffer.byteLength(text)
 

@@ -326,6 +326,16 @@ export class Cluster {
     this.#events.fact(fact, this)
   }
 
+  /** As `PlannedInputs.repeat`. Call it before the cluster runs. */
+  repeat(inputs: readonly Input[]): void {
+    this.#planned.repeat(inputs)
+  }
+
+  /** The inputs that have been applied, followed by those that are queued or have yet to be repeated. */
+  get allInputs(): readonly Input[] {
+    return [...this.#inputs, ...this.#queued.map(({ input }) => input), ...this.#planned.unrepeated]
+  }
+
   /** Requeues a planned input that could not be persisted, to be retried as soon as possible. */
   requeuePlanned(input: Input): void {
     this.#planned.requeue(input)

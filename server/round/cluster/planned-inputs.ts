@@ -33,6 +33,8 @@ export class PlannedInputs {
   #durationMs: SimMs
   /** The inputs to submit now, because they are due or their write failed. */
   #due: Input[] = []
+  /** The inputs of an earlier run that have yet to be repeated, in order of time. */
+  #repeated: readonly Input[] = []
   /** Whether the `end` input has yet to be submitted. */
   #isEndPending = true
   /** The ids of the faults that the instructor started or extended. No plan ends them. */
@@ -58,6 +60,19 @@ export class PlannedInputs {
     this.#plans = [...this.#plans.filter((_, index) => isUnfinished[index]), new RunningPlan(plan.steps, plan)]
   }
 
+  /**
+   * Submits `inputs` at their own times. The plans wait until the last is due, and skip the steps that are among them.
+   * The log does not record this call, so it is only for a round that is never restored.
+   */
+  repeat(inputs: readonly Input[]): void {
+    this.#repeated = inputs
+  }
+
+  /** The inputs that `repeat` was given, and that are not due yet. */
+  get unrepeated(): readonly Input[] {
+    return this.#repeated
+  }
+
   /** The time at which the round ends. */
   get durationMs(): SimMs {
     return this.#durationMs
@@ -65,13 +80,16 @@ export class PlannedInputs {
 
   /** Returns the next time at which a plan must be evaluated, or Infinity if there is none before the end. */
   nextEvaluationMs(): SimMs {
-    const atMs = Math.min(...this.#plans.map(plan => plan.nextAtMs() ?? Infinity))
+    const atMs = this.#repeated[0]?.atMs ?? Math.min(...this.#plans.map(plan => plan.nextAtMs() ?? Infinity))
     return atMs < this.#durationMs ? atMs : Infinity
   }
 
   /** Evaluates the plans and marks the resulting inputs as due. */
   evaluate(context: PlanContext): void {
-    this.#due.push(...this.#plans.flatMap(plan => plan.poll({ ...context, manualIds: this.#manualIds })))
+    const [next, ...later] = this.#repeated
+    this.#repeated = later
+    if (next !== undefined) this.#due.push(next)
+    else this.#due.push(...this.#plans.flatMap(plan => plan.poll({ ...context, manualIds: this.#manualIds })))
   }
 
   /** Returns whether an input is due. */
@@ -86,7 +104,8 @@ export class PlannedInputs {
 
   /** Like `nextAtMs`, but ignores the times at which a plan only checks a condition. */
   nextStepMs(nowMs: SimMs): SimMs | null {
-    return this.#first(nowMs, Math.min(...this.#plans.map(plan => plan.nextStepMs() ?? Infinity)))
+    const plansMs = Math.min(...this.#plans.map(plan => plan.nextStepMs() ?? Infinity))
+    return this.#first(nowMs, this.#repeated[0]?.atMs ?? plansMs)
   }
 
   #first(nowMs: SimMs, plansMs: SimMs): SimMs | null {

@@ -12,6 +12,7 @@ import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { MessageHandlers, RoomConnection } from '../../../room/connection.ts'
 import { connectToRoom } from '../../../room/connection.ts'
+import type { Dial } from '../../../room/join-room.ts'
 import { withPrerequisites } from '../../../room/ordered-handlers.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
@@ -81,8 +82,8 @@ export class InstructorSession {
   #resyncedAtMs = -Infinity
   #noticeTimer: ReturnType<typeof setTimeout> | undefined
 
-  /** Connects to a class as an instructor. The caller must call `close`. */
-  constructor(code: string, secret: string) {
+  /** Connects to a class as an instructor, by default on the page's server. The caller must call `close`. */
+  constructor(code: string, secret: string, dial?: Dial) {
     this.access = { code, key: secret }
     const tracker = createRoundTracker(
       () => this.link.lobby.value,
@@ -116,7 +117,7 @@ export class InstructorSession {
     // A new id for each page load, so that a duplicated tab does not displace the original.
     const options = { role: 'instructor', secret, device: Math.random().toString(36).slice(2, 10) } as const
     // Server messages are queued while the round's mission is loading.
-    this.link = connectToRoom(code, () => options, withPrerequisites(handlers, waitForRoundMission))
+    this.link = connectToRoom(code, () => options, withPrerequisites(handlers, waitForRoundMission), dial)
     this.#stopTracking = tracker.start()
     this.#stopWatching = guardedEffect(() => {
       if (this.round.value?.classView.value) this.link.watchCluster(this.round.value.selected.value)

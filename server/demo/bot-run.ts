@@ -1,0 +1,124 @@
+// One run of a cluster of bots: a real `ClassSession` without students, whose store is in memory.
+
+import { hashSecret, missions, newSecret, nextTurn } from '#platform'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import { randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
+import { completeBotSetup } from '#shared/classroom/bot-setup.ts'
+import type { BotSetup } from '#shared/classroom/bot-setup.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { seatCountOf } from '#shared/sim/create-world.ts'
+import { assert, fail } from '#shared/sim/model/assert.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import type { NodeId, Seed } from '#shared/sim/model/types.ts'
+import { BOTS_CODE, BOTS_KEY } from '#shared/wire/bots.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
+import { ClassSession } from '../class/class-session.ts'
+import { runCommand } from '../class/commands/run-command.ts'
+import { MemoryBudget } from '../class/resources/memory-budget.ts'
+import type { Clock } from '../infra/clock.ts'
+import type { Cluster } from '../round/cluster/cluster.ts'
+import { MemoryStore } from './memory-store.ts'
+
+/** The cluster's name in its recording. */
+const RECORDED_NAME = 'Bots'
+
+/** The inputs that only pace or end a run. All others that a cluster of bots gets belong to its faults. */
+const PACING_KINDS: ReadonlySet<Input['kind']> = new Set(['phase', 'speed', 'end'])
+
+/** Returns the set-up's mission, which must have been loaded. */
+export const missionOf = ({ missionId }: BotSetup): Mission => missions[missionId] ?? fail('the mission is not loaded')
+
+/** Returns a class in the briefing, whose next round is the run of `setup` with this seed. */
+export function createBotRecord(setup: BotSetup, seed: Seed, clusterName: string): ClassRecord {
+  const mission = missionOf(setup)
+  const { rules, nodes, position } = completeBotSetup(mission, setup)
+  const clusterSize = seatCountOf(mission, nodes)
+  // The page joins as a co-instructor, whose key a browser does not list among its classes.
+  const record = createClassRecord(mission, '', { coInstructorHash: hashSecret(BOTS_KEY), projectorHash: newSecret() })
+  const minutes = findStartPosition(mission, position)?.minutes ?? ROUND_MINUTES_DEFAULT
+  return {
+    ...record,
+    phase: 'briefing',
+    setup: { ...record.setup, clusterSize, minutes, position, rules },
+    clusters: [{ name: clusterName, seats: Array.from({ length: clusterSize }, () => null) }],
+    ...(setup.faults === 'random' && {
+      plan: { format: PLAN_FORMAT, title: '', missionId: mission.id, seed, steps: randomStepsForLap(mission, seed, nodes) },
+    }),
+  }
+}
+
+export interface BotRunOptions {
+  setup: BotSetup
+  seed: Seed
+  clusterName: string
+  clock: Clock
+  /** The faults of an earlier run, which this one repeats at their times. */
+  repeated: readonly Input[]
+}
+
+export class BotRun {
+  readonly options: BotRunOptions
+  readonly session: ClassSession
+  readonly #store = new MemoryStore()
+  #commandCount = 0
+
+  constructor(options: BotRunOptions) {
+    const { setup, seed, clusterName, clock, repeated } = options
+    this.options = options
+    this.session = new ClassSession({
+      store: this.#store,
+      classId: BOTS_CODE,
+      ownerEpoch: 1,
+      instructorSecretHash: hashSecret(newSecret()),
+      record: createBotRecord(setup, seed, clusterName),
+      memory: new MemoryBudget(),
+      clock,
+      gracePeriodMs: 0,
+      newSeed: () => seed,
+      roundListener: { onRoundStarted: () => this.cluster.repeat(repeated), onRoundEnded() {} },
+    })
+  }
+
+  /** Throws before `start`. */
+  get cluster(): Cluster {
+    return this.session.round?.clusters[0] ?? fail('the run has not started')
+  }
+
+  /** The inputs that started, extended and healed the faults so far, and those that have yet to be repeated. */
+  get faultInputs(): Input[] {
+    return this.cluster.allInputs.filter(({ kind }) => !PACING_KINDS.has(kind)).toSorted((a, b) => a.atMs - b.atMs)
+  }
+
+  /** The node that holds the misconception, or null unless exactly one does. */
+  get soleBeliever(): NodeId | null {
+    const { nodes, settings } = this.cluster.header
+    const believers = nodes.filter((_, seat) => seat in settings.beliefs)
+    return believers.length === 1 ? (believers[0] ?? null) : null
+  }
+
+  async start(speed: number): Promise<void> {
+    await this.command({ kind: 'start', chaos: this.options.setup.faults !== 'none' })
+    await this.command({ kind: 'speed', speed })
+  }
+
+  /** Runs a command as a second page of the instructor would. Throws if the class refuses it. */
+  async command(command: InstructorCommand): Promise<void> {
+    const refusal = await runCommand(this.session, { author: 'worker', seq: ++this.#commandCount }, command)
+    assert(refusal === null, `the cluster of bots refused ${command.kind}: ${JSON.stringify(refusal)}`)
+  }
+
+  /** Ends the run unless it is over, and returns the text of its recording. */
+  async end(): Promise<string> {
+    const { session } = this
+    if (!this.cluster.isEnding) await this.command({ kind: 'end' })
+    while (session.record.phase === 'round') await nextTurn()
+    const id = session.record.playing?.clusters[0]?.recordingId ?? ''
+    const { header, entries } = this.#store.recordingOf(id) ?? fail('the run has no recording')
+    return encodeRecording({ header: { ...header, cluster: RECORDED_NAME }, entries })
+  }
+}
