@@ -43,3 +43,8 @@ export function ErrorBoundary({ resetKey, children }: ErrorBoundaryProps) {
     </div>
   )
 }
+
+/** Gives each child an error boundary of its own, so that one that fails leaves the others on the page. */
+export function IsolatedPanels({ children }: { children: readonly ComponentChildren[] }) {
+  return children.map(child => (child ? <ErrorBoundary>{child}</ErrorBoundary> : null))
+}

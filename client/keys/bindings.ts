@@ -81,6 +81,11 @@ function isNeededBy(focused: Element, key: string): boolean {
 const isTyped = (focused: Element, key: string): boolean =>
   focused.matches(TEXT_FIELDS) ? key !== 'Escape' : focused.matches('select') && /^\w$/.test(key)
 
+/** Blurs a button or link after a mouse click, so that Space presses the yellow button and not this one again. */
+export function releaseFocus(event: MouseEvent): void {
+  if (event.detail > 0 && event.target instanceof Element) event.target.closest<HTMLElement>('button, a')?.blur()
+}
+
 /** Runs the bound actions when their keys are pressed, for as long as the page is open. */
 export function listenForKeys(): void {
   // A control that was only clicked does not receive a clicker's keys.

@@ -47,7 +47,13 @@ export function createBotRecord(setup: BotSetup, seed: Seed, clusterName: string
     setup: { ...record.setup, clusterSize, minutes, position, rules },
     clusters: [{ name: clusterName, seats: Array.from({ length: clusterSize }, () => null) }],
     ...(setup.faults === 'random' && {
-      plan: { format: PLAN_FORMAT, title: '', missionId: mission.id, seed, steps: randomStepsForLap(mission, seed, nodes) },
+      plan: {
+        format: PLAN_FORMAT,
+        title: '',
+        missionId: mission.id,
+        seed,
+        steps: randomStepsForLap(mission, seed, nodes),
+      },
     }),
   }
 }

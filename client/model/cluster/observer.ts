@@ -11,7 +11,7 @@ import { createPacketTracker } from './messages-in-flight.ts'
 
 /** Display options for a scene: what the page knows beyond the facts. */
 export interface SceneOptions {
-  /** Returns the name to show at a seat, or null for a bot. */
+  /** Returns the name to show at a seat, null for a bot, or '' for none. */
   nameOf?: (seat: number) => string | null
   students?: (seat: number) => boolean
   selected?: NodeId | null
@@ -164,7 +164,7 @@ export function createClusterObserver(
       const badge = badges[seat] ?? EMPTY_BADGE
       const idle = change.power === 'ok' ? (options.idleText?.(seat) ?? null) : null
       const statusText = idle ?? describeNode(id, change, badge, nowMs)
-      const name = options.nameOf === undefined ? null : (options.nameOf(seat) ?? texts.stage.bot)
+      const name = options.nameOf === undefined ? null : (options.nameOf(seat) ?? texts.stage.bot) || null
       const lines = options.isCompact
         ? [name === null || change.power !== 'ok' ? statusText : idle === null ? name : texts.stage.idle({ name })]
         : [name ?? '', [statusText, options.note?.(seat, nowMs)].filter(Boolean).join(', ')]

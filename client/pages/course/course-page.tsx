@@ -75,7 +75,7 @@ const LinkGroup = ({ label, children }: { label: string; children: ComponentChil
   </p>
 )
 
-function Materials({ topic: { cards, hasLab, sheet } }: { topic: Topic }) {
+function Materials({ topic: { id: topicId, cards, hasLab, hasMission, sheet } }: { topic: Topic }) {
   return (
     <footer class="course-materials">
       <LinkGroup label={texts.cards}>
@@ -83,6 +83,11 @@ function Materials({ topic: { cards, hasLab, sheet } }: { topic: Topic }) {
           <a href={pathTo(`/cards#${id}`)}>{cardIndex[id].title}</a>
         ))}
       </LinkGroup>
+      {hasMission && (
+        <LinkGroup label={texts.bots}>
+          <a href={pathTo(`/bots#mission=${topicId}`)}>{texts.toBots}</a>
+        </LinkGroup>
+      )}
       {hasLab && (
         <LinkGroup label={texts.lab}>
           <a href={pathTo('/lab')}>{texts.toLab}</a>

@@ -14,7 +14,7 @@ import { BetweenRoundsPage } from './between-rounds/page.tsx'
 import { CloseClassSheet, RetentionControls, RetentionSheet, classTitleOf } from './class/class-actions.tsx'
 import { StudentsDialog, takeStudentsRequestFromUrl } from './students/students-dialog.tsx'
 import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/frame.tsx'
-import { handlerOf, useKeyActions } from '../../keys/bindings.ts'
+import { handlerOf, releaseFocus, useKeyActions } from '../../keys/bindings.ts'
 import { acceptRelayedPresses } from '../../keys/relay.ts'
 import { linkedLessonFragment, takeLessonFragmentFromUrl } from './lesson/plan-link.ts'
 import { lazyComponent, useLoaded } from '../../components/hooks/use-loaded.ts'
@@ -46,11 +46,6 @@ import type { LobbyView } from '../../room/lobby-view.ts'
 
 /** The dialogs that the next class shows, one after the other. */
 const dueSheets = signal<readonly SheetName[]>([])
-
-/** Blurs a button or link after a mouse click, so that Space presses the yellow button and not this one again. */
-function releaseFocus(event: MouseEvent): void {
-  if (event.detail > 0 && event.target instanceof Element) event.target.closest<HTMLElement>('button, a')?.blur()
-}
 
 /** Takes over a fault plan, a lesson or the public link's secret from the URL. */
 function takeFragment(): void {

@@ -67,6 +67,9 @@ export function JoinPage({ code }: { code: string }) {
             <div>
               <a class="button button-light" href={pathTo('/demo')}>
                 <Icon name="play" /> {texts.demo}
+              </a>{' '}
+              <a class="button" href={pathTo('/bots')}>
+                {texts.bots}
               </a>
             </div>
           </section>

@@ -70,6 +70,9 @@ export function SitePage({ title, picture }: { title: string; picture: Component
                 <a class="button" href={pathTo('/demo')}>
                   {texts.demo}
                 </a>
+                <a class="button" href={pathTo('/bots')}>
+                  {texts.bots}
+                </a>
               </div>
               <nav class="site-tools">
                 {TOOLS.map(tool => (

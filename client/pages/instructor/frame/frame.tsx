@@ -12,8 +12,7 @@ import { PublicLinkButton } from '../public-link/link-button.tsx'
 import { missionName, runningStepName } from '../lesson/names.ts'
 import { isAdvanced, toggleAdvanced } from '../state/advanced.ts'
 import type { SessionProps } from '../state/session.ts'
-import { useKeyActions, KEY_MAP } from '../../../keys/bindings.ts'
-import type { KeyAction } from '../../../keys/bindings.ts'
+import { KEY_MAP } from '../../../keys/bindings.ts'
 import type { NavAction } from '../lesson/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
@@ -22,6 +21,7 @@ import { enterFullScreen } from '../../../navigation/full-screen.ts'
 import { getTabItem, setTabItem } from '../../../storage/tab-storage.ts'
 import { ProjectorLink } from '../class/class-actions.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
+import { NextButton } from './next-button.tsx'
 import './frame.css'
 
 interface FrameProps extends BottomBarProps {
@@ -159,17 +159,6 @@ function BottomBar({
   )
 }
 
-/** The page's only yellow button. Binds the keys of `keyAction` to it. */
-export function NextButton({ action, keyAction = 'next' }: { action: NavAction; keyAction?: KeyAction }) {
-  useKeyActions({ [keyAction]: action.run })
-  return (
-    <button type="button" class="button button-primary frame-next" aria-keyshortcuts="Space" onClick={action.run}>
-      <span>{action.label}</span>
-      <kbd aria-hidden="true">{texts.space}</kbd>
-    </button>
-  )
-}
-
 interface StepDescription {
   position: string
   name: string
@@ -256,9 +245,4 @@ function ProjectorMenu(props: SessionProps) {
       </Button>
     </Menu>
   )
-}
-
-/** Gives each child an error boundary of its own, so that one that fails leaves the others on the page. */
-export function IsolatedPanels({ children }: { children: readonly ComponentChildren[] }) {
-  return children.map(child => (child ? <ErrorBoundary>{child}</ErrorBoundary> : null))
 }

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
@@ -45,7 +46,15 @@ const SMOOTH_CLUSTERS_MAX = 20
 /** What the instructor is doing on the stage: choosing the sides of a partition, or using a menu. */
 export type StageTool = { kind: 'partition' } | ({ kind: 'menu' } & MenuAnchor)
 
+/** What the stage of a cluster of bots says in place of the cluster's time and the players' names. */
+export interface BotLabels {
+  status: ComponentChildren
+  /** Returns what sets a node apart from the others, or null. */
+  markOf(node: string): string | null
+}
+
 interface ClusterStageProps extends ClusterProps {
+  botLabels?: BotLabels | undefined
   mission: Mission
   /** Whether a panel lies on top of the stage. */
   isCovered: boolean
@@ -56,7 +65,7 @@ interface ClusterStageProps extends ClusterProps {
 
 /** Draws the true state of the selected cluster, and starts and heals the faults that are picked there. */
 export function ClusterStage(props: ClusterStageProps) {
-  const { session, lobby, mission, cluster, isCovered, tool, setTool } = props
+  const { session, lobby, mission, cluster, isCovered, tool, setTool, botLabels } = props
   const box = useRef<HTMLDivElement>(null)
   const isShort = useSize(box).height < SHORT_STAGE_PX
   const seats = lobby.clusters[cluster.cluster]?.seats ?? []
@@ -65,11 +74,12 @@ export function ClusterStage(props: ClusterStageProps) {
   const sceneOptions = useMemo(
     (): SceneOptions => ({
       ...describeSeats(cluster, seats, idle),
+      ...(botLabels && { nameOf: seat => botLabels.markOf(cluster.nodes[seat] ?? '') ?? '' }),
       selected: menu?.target.kind === 'node' ? menu.target.node : null,
       isPaused: lobby.paused,
       isCompact: isShort,
     }),
-    [cluster, JSON.stringify([seats, idle]), menu, lobby.paused, isShort],
+    [cluster, JSON.stringify([seats, idle]), menu, lobby.paused, isShort, botLabels],
   )
   /** One side of the partition that the dragged line would create if released now. */
   const [draggedSide, setDraggedSide] = useState<readonly string[] | null>(null)
@@ -88,8 +98,8 @@ export function ClusterStage(props: ClusterStageProps) {
   return (
     <div class={isShort ? 'stage-box is-short' : 'stage-box'} ref={box} inert={isCovered}>
       <div class="stage-head" inert={tool?.kind === 'partition'}>
-        <StageStatus session={session} lobby={lobby} cluster={cluster} />
-        {isAdvanced.value && lobby.paused && draggedSide === null ? (
+        {botLabels?.status ?? <StageStatus session={session} lobby={lobby} cluster={cluster} />}
+        {isAdvanced.value && botLabels === undefined && lobby.paused && draggedSide === null ? (
           <Button icon="step" onClick={() => stepToNextEvent(session)}>
             {texts.bar.step}
           </Button>

@@ -29,7 +29,7 @@ const texts = all.safety
  */
 const NEEDS_RIVAL_CANDIDATES: ReadonlySet<string> = new Set(['one-vote', 'election-safety'])
 
-interface SafetyPanelProps extends ClusterProps {
+export interface SafetyPanelProps extends ClusterProps {
   mission: Mission
   /** Whether another panel lies on top of this one. */
   isCovered: boolean

@@ -38,27 +38,33 @@ export function TimeControls({ session, lobby }: SessionProps) {
     <>
       <RoundTime session={session} lobby={lobby} />
       <AskButton session={session} lobby={lobby} />
-      <Menu label={texts.speed({ times: formatNumber(lobby.speed) })}>
-        {SPEEDS.map(speed => (
-          <Button
-            key={speed}
-            kind="quiet"
-            pressed={speed === lobby.speed}
-            onClick={() => void session.command({ kind: 'speed', speed })}
-          >
-            {formatNumber(speed)}×
-          </Button>
-        ))}
-        <Button kind="quiet" icon="plus" onClick={() => extendRound(session)}>
-          {texts.extend}
-        </Button>
-      </Menu>
+      <SpeedMenu session={session} lobby={lobby} />
       <EndRoundButton session={session} />
     </>
   )
 }
 
-function RoundTime({ session, lobby }: SessionProps) {
+export function SpeedMenu({ session, lobby }: SessionProps) {
+  return (
+    <Menu label={texts.speed({ times: formatNumber(lobby.speed) })}>
+      {SPEEDS.map(speed => (
+        <Button
+          key={speed}
+          kind="quiet"
+          pressed={speed === lobby.speed}
+          onClick={() => void session.command({ kind: 'speed', speed })}
+        >
+          {formatNumber(speed)}×
+        </Button>
+      ))}
+      <Button kind="quiet" icon="plus" onClick={() => extendRound(session)}>
+        {texts.extend}
+      </Button>
+    </Menu>
+  )
+}
+
+export function RoundTime({ session, lobby }: SessionProps) {
   subscribeToTicks(session)
   // The stage shows the cluster's time, which is more exact than the lobby's.
   const elapsedMs = selectedCluster(session)?.clock.at(classTimeMs()) ?? elapsedMsAt(lobby, classTimeMs())
