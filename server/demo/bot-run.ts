@@ -44,7 +44,15 @@ export function createBotRecord(setup: BotSetup, seed: Seed, clusterName: string
   return {
     ...record,
     phase: 'briefing',
-    setup: { ...record.setup, clusterSize, minutes, position, rules },
+    // A stage's clients are scripted for its plans, and can miss other faults: Raft's never read at a partitioned leader.
+    setup: {
+      ...record.setup,
+      stage: setup.faults === 'mission' ? 'guided' : undefined,
+      clusterSize,
+      minutes,
+      position,
+      rules,
+    },
     clusters: [{ name: clusterName, seats: Array.from({ length: clusterSize }, () => null) }],
     ...(setup.faults === 'random' && {
       plan: {

@@ -8,6 +8,7 @@ import { NOISE } from './baseline.ts'
 import type { Metric } from './baseline.ts'
 import { benchCommand, missionOption, report, selectMissions } from './command.ts'
 import { measureReferenceMs, percentile } from './measure.ts'
+import { measureBots } from './page/bots.ts'
 import { launchBrowser } from './page/browser.ts'
 import { measureChallengeRuns } from './page/challenges.ts'
 import { measurePuzzleEdits } from './page/puzzles.ts'
@@ -20,6 +21,7 @@ import { nextMessage } from '../helpers/next-message.ts'
 
 const STORY_MS_MAX = 2_000
 const MOMENT_MS_MAX = 100
+const BOTS_MS_MAX = { start: 2_000, fault: 100 }
 const EDIT_MS_MAX = 100
 const RUN_MS_MAX = { medianMs: 1_000, worstMs: 3_000, frameMs: 200 }
 /** A press waits for the next poll of the projector, which may take about this many reference loops. */
@@ -53,6 +55,16 @@ const TIMED_PARTS = {
         yield { name: `${name}, median ms`, value: percentile(timesMs, 50), goal, tolerance: NOISE.wallClock }
         yield { name: `${name}, 95th percentile ms`, value: percentile(timesMs, 95), goal }
       }
+  },
+  async *bots(browser, url, missions) {
+    for (const { id } of missions) {
+      const { startMs, faultMs } = await measureBots(browser, url, id)
+      const tolerance = NOISE.wallClock
+      yield { name: `${id}: start page to moving bots, ms`, value: startMs, goal: BOTS_MS_MAX.start, tolerance }
+      const name = `${id}: press on a fault to its picture`
+      yield { name: `${name}, median ms`, value: percentile(faultMs, 50), goal: BOTS_MS_MAX.fault, tolerance }
+      yield { name: `${name}, worst ms`, value: Math.max(...faultMs) }
+    }
   },
   async *puzzles(browser, url) {
     for await (const { id, medianMs, worstMs } of measurePuzzleEdits(browser, url)) {
@@ -100,6 +112,7 @@ async function measure(): Promise<void> {
         'response',
         'story',
         'replay',
+        'bots',
         'puzzles',
         'challenges',
       ] as const),

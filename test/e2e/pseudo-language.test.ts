@@ -119,6 +119,7 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       await page.goto(`${app.served.url}/${name === 'index' ? '' : name}?lang=${PSEUDO_LANGUAGE}${rest}`)
       await page.locator('#app > :not(.not-running)', { hasText: /\S/ }).first().waitFor({ state: 'attached' })
       if (name === 'challenge') await waitForRun(page)
+      if (name === 'bots') await page.locator('.stage-label').first().waitFor()
       if (name === 'preflight') await waitForCanvasText(page)
       expect(await page.getAttribute('html', 'lang'), name).toBe(PSEUDO_LANGUAGE)
       expect.soft(await findEnglish(page), name).toEqual([])

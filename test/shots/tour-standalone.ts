@@ -41,6 +41,8 @@ export async function tourStandalonePages(tour: TourContext): Promise<void> {
     ['play-no-class', '/play?code=AAAAAA', '#app button'],
     ['privacy', '/privacy', 'text=after its last use'],
     ['solo-final-round', '/solo?mission=crdt&position=five-lists', '.solo-briefing'],
+    ['bots', '/bots#mission=election&rules=double-voter', '.stage-label'],
+    ['bots-invalid', '/bots#mission=chess', '.bots-wait button'],
     ['lab', '/lab', '.curve'],
     ['replay-empty', '/replay', '#app h1'],
     ['replay-unknown', '/replay/none', 'text=no recording under this address'],

@@ -6,16 +6,21 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import { findInvalidField } from '#shared/classroom/bot-setup.ts'
 import type { BotSetup } from '#shared/classroom/bot-setup.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { SEEDS_TRIED } from '#shared/wire/bots.ts'
 import type { BotRunStatus } from '#shared/wire/bots.ts'
 import { texts } from '#text/bots'
+import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { Button, Notice } from '../../components/index.ts'
 import { getMissionIfLoaded, missionIds } from '../../loader/missions.ts'
+import { enterFullScreen } from '../../navigation/full-screen.ts'
 import { openReplay } from '../../navigation/open-replay.ts'
 import { classTimeMs } from '../../room/class-time.ts'
 import { NextButton } from '../instructor/frame/next-button.tsx'
 import type { NavAction } from '../instructor/lesson/navigation.ts'
 import { CentreColumn, SideColumn, useTool } from '../instructor/round/cluster-columns.tsx'
+import { projection, useProjectionSource } from '../instructor/state/projection.ts'
 import { SafetyPanel } from '../instructor/round/safety-panel.tsx'
 import { pauseAction, RoundTime, SpeedMenu, stepToNextEvent } from '../instructor/round/time-controls.tsx'
 import { requireRound, selectedCluster, subscribeToClusters } from '../instructor/state/session.ts'
@@ -24,6 +29,8 @@ import { DEFAULT_SETUP } from './address.ts'
 import { BotsConnection } from './bots-connection.ts'
 import { BotSetupFields } from './setup-fields.tsx'
 import './bots.css'
+
+const ProjectedHere = lazyComponent(async () => (await import('../instructor/round/projected-here.tsx')).ProjectedHere)
 
 export interface BotClusterProps {
   /** A change restarts the run. */
@@ -34,6 +41,8 @@ export interface BotClusterProps {
    * yellow button, and has the Space key. Without it, the surrounding page keeps both.
    */
   renderTopBar?(controls: ComponentChildren): ComponentChildren
+  /** The class whose projector view follows. Default: any in this browser. */
+  classCode?: string
 }
 
 /** Runs a cluster of bots for as long as it is mounted, and fills its parent. The page must call `listenForKeys`. */
@@ -51,8 +60,15 @@ export function BotCluster(props: BotClusterProps) {
   const lobby = session.link.lobby.value
   const cluster = selectedCluster(session)
   const status = bots.status.value
-  if (error === null && lobby !== null && cluster !== null && status !== null)
-    return <Run {...props} {...{ bots, session, lobby, cluster, status }} />
+  if (error === null && lobby !== null && cluster !== null && status !== null) {
+    const run = { bots, session, lobby, cluster, status }
+    return (
+      <>
+        <BotProjection {...run} classCode={props.classCode ?? null} />
+        {projection.state.value === 'here' ? <ProjectedHere {...run} /> : <Run {...props} {...run} />}
+      </>
+    )
+  }
   return (
     <div class="frame bots">
       {renderTopBar?.(null)}
@@ -103,11 +119,6 @@ function Run({ setup, onChange, renderTopBar, ...run }: BotClusterProps & RunPro
   // While another mission loads, the lists stay those of the running one.
   const chosenMission = getMissionIfLoaded(setup.missionId)
   const fields = chosenMission === null ? { mission, setup: status.setup } : { mission: chosenMission, setup }
-  const markOf = (node: string): string | null => {
-    const role = cluster.secretRoles[node]
-    const marks = [role && texts.secretRole({ role }), node === status.soleBeliever && texts.believer]
-    return marks.filter(Boolean).join(', ') || null
-  }
   const controls = (
     <>
       <RoundTime session={session} lobby={lobby} />
@@ -124,7 +135,7 @@ function Run({ setup, onChange, renderTopBar, ...run }: BotClusterProps & RunPro
         <CentreColumn
           {...columnProps}
           headline={<BotSetupFields {...fields} onChange={onChange} />}
-          botLabels={{ status: <RunStatus {...run} />, markOf }}
+          botLabels={{ status: <RunStatus {...run} />, markOf: node => describeMarks(run, node) || null }}
         />
         {!isViewingNode && <SideColumn {...columnProps} Panel={SafetyPanel} />}
       </div>
@@ -136,6 +147,35 @@ function Run({ setup, onChange, renderTopBar, ...run }: BotClusterProps & RunPro
       </div>
     </div>
   )
+}
+
+/** Says whether a node has a secret role, or is the only one with the misconception. */
+function describeMarks({ cluster, status }: RunProps, node: NodeId): string {
+  const role = cluster.secretRoles[node]
+  return [role && texts.secretRole({ role }), node === status.soleBeliever && texts.believer].filter(Boolean).join(', ')
+}
+
+/** Offers the cluster to the projector, with its belief and its marks. */
+function BotProjection({ classCode, ...run }: RunProps & { classCode: string | null }) {
+  const { session, cluster, status } = run
+  subscribeToClusters(session)
+  const { id, protocol } = requireRound(session).mission
+  const statement = protocol.misconceptions[status.setup.rules ?? '']?.statement
+  const mission = topicHeading(id).name
+  useProjectionSource({
+    session,
+    caption: {
+      classCode,
+      isClassRound: false,
+      title:
+        statement === undefined
+          ? texts.caption.correct({ mission })
+          : texts.caption.misconception({ mission, statement, believer: status.soleBeliever ?? 'all' }),
+      notes: Object.fromEntries(cluster.nodes.map(node => [node, describeMarks(run, node)])),
+    },
+    onUnanswered: enterFullScreen,
+  })
+  return null
 }
 
 function RunStatus({ session, lobby, cluster, status: { soleBeliever } }: RunProps) {
@@ -158,6 +198,13 @@ function chooseHint({ session, cluster, status }: RunProps): string {
   const isViolated = cluster.observer.violations.length > 0
   if (misconception !== undefined && isViolated) return hints.cure
   if (status.repeatedCount > 0) return hints.repeating({ count: status.repeatedCount })
+  if (
+    status.setup.faults === 'none' &&
+    cluster.hasLeaderRole &&
+    cluster.leadersSinceMs === 0 &&
+    cluster.leaders().length === 0
+  )
+    return hints.awaitLeader
   if (misconception === undefined) return hints.choose
   if (metric !== undefined) return hints.objective({ metric: metric.title })
   if (status.isViolationMissing) return hints.noViolation({ count: SEEDS_TRIED })

@@ -95,6 +95,9 @@ async function weighPages(browser: Browser, url: string, clock: TestClock): Prom
   await press(homework.page, 'Start the round')
   await leaveBriefing(homework.page)
   await waitForCanvas(homework.page)
+  const bots = await open(browser, `${url}/bots#mission=${MISSION_ID}`)
+  await bots.page.locator('.stage-label').first().waitFor()
+  const botFiles = await bots.close()
   const others = Object.entries({ projector, replay, homework }).map(async ([name, visit]) => {
     const files = await visit.close()
     const scripts = files.filter(file => file.endsWith('.js') && !read(file).includes(PHASER_MARKER))
@@ -109,6 +112,7 @@ async function weighPages(browser: Browser, url: string, clock: TestClock): Prom
       KB_MAX.join + KB_MAX.round,
     ),
     ...(await Promise.all(others)).flat(),
+    weigh('/bots, all assets', botFiles),
   ]
 }
 

@@ -105,6 +105,8 @@ describe.skipIf(isMissing('webkit'))('WebKit', () => {
       await expectText(`html:has(script[src*="/${page}-"]) #app h1`)
     }
     await expectText('iframe')
+    await browser.goto(`${app.served.url}/bots?lang=es`)
+    await expectText('.bots .stage-label')
     await browser.goto(`${app.served.url}/challenge?mission=quorum-store&lang=es`)
     await expectText('.challenge-objectives .is-missed')
   })

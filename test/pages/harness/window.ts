@@ -104,9 +104,11 @@ function createNetwork(tab: HostTab, unloaded: AbortSignal) {
 }
 
 /** Returns a `Worker` that runs its program on this thread, with its own modules and without a document. */
-function createWorkerClass(globals: object, run: (scope: object) => void, unloaded: AbortSignal) {
+function createWorkerClass(globals: object, run: (scope: object) => Promise<void>, unloaded: AbortSignal) {
   return class extends EventTarget {
     readonly #inside = new EventTarget()
+    /** Messages wait for the entry point, as in a browser. */
+    readonly #started: Promise<void>
     #isTerminated = false
 
     constructor(_url: string, { name }: WorkerOptions) {
@@ -117,16 +119,16 @@ function createWorkerClass(globals: object, run: (scope: object) => void, unload
         addEventListener: this.#inside.addEventListener.bind(this.#inside),
         postMessage: (data: unknown) => this.#deliver(this, data),
       }
-      run(Object.setPrototypeOf(Object.assign(scope, { self: scope, globalThis: scope }), null))
+      this.#started = run(Object.setPrototypeOf(Object.assign(scope, { self: scope, globalThis: scope }), null))
     }
 
-    #deliver(target: EventTarget, data: unknown): void {
-      const event = new MessageEvent('message', { data: structuredClone(data) })
+    #deliver(target: EventTarget, data: unknown, ports: MessagePort[] = []): void {
+      const event = new MessageEvent('message', { data: structuredClone(data), ports })
       setImmediate(() => this.#isTerminated || unloaded.aborted || target.dispatchEvent(event))
     }
 
-    postMessage(data: unknown): void {
-      this.#deliver(this.#inside, data)
+    postMessage(data: unknown, ports?: MessagePort[]): void {
+      void this.#started.then(() => this.#deliver(this.#inside, data, ports))
     }
 
     terminate(): void {
@@ -230,7 +232,7 @@ export function loadPage(tab: HostTab, html: string, isServerHeld: boolean): Loa
     localStorage: localStorageOf(tab),
     sessionStorage: tab.sessionStorage,
     opener: tab.opener?.window ?? null,
-    Worker: createWorkerClass(common, scope => void run('worker', scope), unloaded.signal),
+    Worker: createWorkerClass(common, scope => run('worker', scope), unloaded.signal),
     print: () => tab.printouts.push(tab.text()),
     close: () => tab.close(),
     // happy-dom also calls this for a click on a link.

@@ -1,3 +1,4 @@
+import { computed } from '@preact/signals'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -18,6 +19,7 @@ import {
   dropMessage,
   healFault,
   partitionOf,
+  runningFaultsOf,
   stageHighlight,
   startFault,
   useStageHighlight,
@@ -84,6 +86,7 @@ export function ClusterStage(props: ClusterStageProps) {
   /** One side of the partition that the dragged line would create if released now. */
   const [draggedSide, setDraggedSide] = useState<readonly string[] | null>(null)
   usePartitionSound(session, cluster)
+  const revision = useStageRevision(cluster)
   const currentScene = (): StageScene => ({
     ...cluster.observer.sceneAt(cluster.clock.at(classTimeMs()), cluster.badges, sceneOptions),
     key: cluster.name,
@@ -121,6 +124,7 @@ export function ClusterStage(props: ClusterStageProps) {
           theme={theme.value}
           label={texts.stage.truth({ cluster: cluster.name })}
           scene={currentScene}
+          revision={revision}
           isCovered={isCovered}
           sparesProcessor={lobby.clusters.length > SMOOTH_CLUSTERS_MAX}
           onPick={(target, point) =>
@@ -143,6 +147,15 @@ export function ClusterStage(props: ClusterStageProps) {
       )}
     </div>
   )
+}
+
+/** Returns a value that changes as soon as a fault starts or ends, so that the stage does not wait for its timer. */
+function useStageRevision(cluster: ObservedCluster): string {
+  const countFaults = (): string => {
+    void cluster.revision.value
+    return `${cluster.observer.faults.length} ${runningFaultsOf(cluster).length}`
+  }
+  return useMemo(() => computed(countFaults), [cluster]).value
 }
 
 const highlightLink = (one: string, other: string): FaultPreview => ({

@@ -11,6 +11,7 @@ const PAGES = [
   '/solo',
   '/lab',
   '/puzzles',
+  '/bots',
   '/challenge',
   '/preflight',
   '/privacy',
