@@ -25,6 +25,7 @@ import {
 } from '../classroom/lesson/slides.ts'
 import type { Slide } from '../classroom/lesson/slides.ts'
 import { LEVELS, STAGES } from '../sim/model/types.ts'
+import { botSetupSchema } from './bot-setup-schema.ts'
 import { questionFields } from './question-schemas.ts'
 import { singleLineTextSchema } from './single-line-text.ts'
 
@@ -84,11 +85,12 @@ const question = variant('question')
   })
 const cue = z.discriminatedUnion('kind', [
   z.strictObject({
-    kind: z.enum(['code', 'blank', 'terms', 'sentences', 'mistakes', 'demo', 'rules', 'lab']),
+    kind: z.enum(['code', 'blank', 'terms', 'sentences', 'mistakes', 'rules', 'lab']),
     ...late,
   }),
   card.extend({ isVoted: z.boolean().exactOptional(), ...late }),
   sheet.extend(late),
+  variant('demo').extend({ bots: botSetupSchema.exactOptional(), ...late }),
   home.extend(late),
   variant('puzzle').extend({ puzzle: id, ...late }),
   variant('screens').extend({ part: z.enum(SCREENS_PARTS), ...late }),

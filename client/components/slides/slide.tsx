@@ -4,12 +4,13 @@ import type { Slide } from '#shared/classroom/lesson/slides.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { sheetName } from '#shared/lesson/sheets/ids.ts'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { isOnPublicLink } from '../../navigation/paths.ts'
 import { getHomeworkBaseUrl, stripProtocol } from '../../api/origins.ts'
 import { texts } from '#text/slides'
 import { ConceptCard } from '../cards/concept-card.tsx'
 import { exerciseTitle, formatDateTime } from '../homework/exercise-text.ts'
-import { lazyComponent, useLoaded } from '../hooks/use-loaded.ts'
+import { lazyComponent } from '../hooks/use-loaded.ts'
 import { buildGlossary } from '#shared/lesson/reading/glossary.ts'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
 import { DescriptionList } from '../tables.tsx'
@@ -113,7 +114,13 @@ export function SlideView({ slide, code, elapsedMs, submissionCount, homework }:
         </div>
       )
     case 'demo':
-      return <Demo missionId={slide.missionId} elapsedMs={elapsedMs} />
+      // A projector view that follows the instructor view shows the cluster in place of this.
+      return (
+        <div class="slide slide-bots">
+          <h2>{texts.bots.title({ mission: topicHeading(slide.missionId).name })}</h2>
+          <p class="slide-foot">{texts.bots.elsewhere}</p>
+        </div>
+      )
   }
 }
 
@@ -161,15 +168,3 @@ function SheetSlide({ slide: { sheet, question }, remainingMs, submissionCount }
 
 /** Loads the names of all mistakes only when their slide is shown. */
 export const LazyMistakesSlide = lazyComponent(async () => (await import('./mistakes.tsx')).MistakesSlide)
-
-/** Loads the simulation and the stage only when a demo slide is shown. */
-function Demo(props: { missionId: string; elapsedMs(): number }) {
-  const parts = useLoaded(() => import('./demo.tsx'), [])
-  return (
-    <div class="slide slide-demo">
-      <h2>{texts.demo.title}</h2>
-      <div class="slide-stage">{parts && <parts.DemoStage key={props.missionId} {...props} />}</div>
-      <p class="slide-foot">{texts.demo.note}</p>
-    </div>
-  )
-}

@@ -7,13 +7,12 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { StageScene } from '../../phaser/scene.ts'
 import { createClusterObserver } from './observer.ts'
 
-/** Fixed, so that the projector view and every instructor view simulate the same round independently. */
 const SEED = 1
-/** The demo loops after this time. */
+/** The round loops after this time. */
 const DEMO_DURATION_MS = 180_000
 
-/** Simulates a round of bots under `plan`, or a guided one. Returns a function from elapsed time to the scene. */
-export function createDemoPlayer(mission: Mission, plan?: FaultPlan): (elapsedMs: number) => StageScene {
+/** Simulates a round of bots under `plan`. Returns a function from elapsed time, which only grows, to the scene. */
+export function createDemoPlayer(mission: Mission, plan: FaultPlan): (elapsedMs: number) => StageScene {
   const { inputs, settings } = playHeadlessRound(
     mission,
     {
@@ -21,7 +20,7 @@ export function createDemoPlayer(mission: Mission, plan?: FaultPlan): (elapsedMs
       nodes: mission.setup.nodes.defaultCount,
       durationMs: DEMO_DURATION_MS,
       rules: 'good',
-      chaos: plan ?? 'default',
+      chaos: plan,
     },
     () => {},
   )
@@ -32,18 +31,17 @@ export function createDemoPlayer(mission: Mission, plan?: FaultPlan): (elapsedMs
   }
   let round = startLap(0)
   return elapsedMs => {
-    const sinceMs = Math.max(0, Math.floor(elapsedMs))
+    const sinceMs = Math.floor(elapsedMs)
     const lap = Math.floor(sinceMs / DEMO_DURATION_MS)
     if (lap !== round.lap) round = startLap(lap)
     const { observer, sim, pendingInputs } = round
-    // The projector view receives the time twice a second, and it may step back slightly.
-    const nowMs = Math.max(sim.world.nowMs, sinceMs % DEMO_DURATION_MS)
+    const nowMs = sinceMs % DEMO_DURATION_MS
     for (let input = pendingInputs[0]; input !== undefined && input.atMs <= nowMs; input = pendingInputs[0]) {
       sim.submit(input)
       pendingInputs.shift()
     }
     sim.runUntil(nowMs)
     const badges = sim.world.nodes.map(({ self }) => mission.view.badge(self))
-    return observer.sceneAt(nowMs, badges, { students: () => false })
+    return observer.sceneAt(nowMs, badges, {})
   }
 }

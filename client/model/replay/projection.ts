@@ -53,6 +53,8 @@ export class Projection {
   /** `asking`: no projector view has answered yet. `followed`: one has. `here`: this tab has the projector's layout. */
   readonly state = signal<'off' | 'asking' | 'followed' | 'here'>('off')
   onPress: ((press: ProjectedPress) => void) | null = null
+  /** Called when a projector view has ended the projection, for example to follow another tab. */
+  onDismissed: (() => void) | null = null
 
   readonly #senderId = Math.random()
   readonly #channel = openTabChannel<ProjectionMessage>(CHANNEL, message => this.#receive(message))
@@ -110,7 +112,10 @@ export class Projection {
       return
     }
     if (message.senderId !== this.#senderId || !this.#hasSent) return
-    if (message.kind === 'stop') this.stop()
+    if (message.kind === 'stop') {
+      this.stop()
+      this.onDismissed?.()
+    }
     if (message.kind === 'press') this.onPress?.(message.press)
     if (message.kind !== 'following') return
     clearTimeout(this.#timer)

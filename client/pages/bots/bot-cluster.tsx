@@ -1,5 +1,5 @@
-// A cluster of bots under the instructor's own stage, fault buttons and safety panel. The page `/bots` and the step of
-// a lesson both show it.
+// A cluster of bots under the instructor's own stage, fault buttons and safety panel. `BotCluster` arranges the parts
+// for the page `/bots`, and the step of a lesson arranges them within the instructor's frame.
 
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
@@ -21,6 +21,8 @@ import { NextButton } from '../instructor/frame/next-button.tsx'
 import type { NavAction } from '../instructor/lesson/navigation.ts'
 import { CentreColumn, SideColumn, useTool } from '../instructor/round/cluster-columns.tsx'
 import { projection, useProjectionSource } from '../instructor/state/projection.ts'
+import type { ProjectionSource } from '../instructor/state/projection.ts'
+import { networkDurationMs } from '../instructor/faults/fault-commands.ts'
 import { SafetyPanel } from '../instructor/round/safety-panel.tsx'
 import { pauseAction, RoundTime, SpeedMenu, stepToNextEvent } from '../instructor/round/time-controls.tsx'
 import { requireRound, selectedCluster, subscribeToClusters } from '../instructor/state/session.ts'
@@ -32,24 +34,26 @@ import './bots.css'
 
 const ProjectedHere = lazyComponent(async () => (await import('../instructor/round/projected-here.tsx')).ProjectedHere)
 
-export interface BotClusterProps {
+interface BotClusterProps {
   /** A change restarts the run. */
   setup: BotSetup
   onChange(setup: BotSetup): void
-  /**
-   * Given by a page that shows nothing else: returns its top bar, with the clock and the speed in it. Pause is then the
-   * yellow button, and has the Space key. Without it, the surrounding page keeps both.
-   */
-  renderTopBar?(controls: ComponentChildren): ComponentChildren
-  /** The class whose projector view follows. Default: any in this browser. */
-  classCode?: string
+  /** Returns the page's top bar, with the clock and the speed in it. */
+  renderTopBar(controls: ComponentChildren): ComponentChildren
 }
 
-/** Runs a cluster of bots for as long as it is mounted, and fills its parent. The page must call `listenForKeys`. */
-export function BotCluster(props: BotClusterProps) {
-  const { setup, onChange, renderTopBar } = props
+/** Runs a cluster of bots for as long as the calling component is mounted. `run` is null until it has started. */
+export function useBots(setup: BotSetup): { run: RunProps | null; error: string | null } {
   const bots = useMemo(() => new BotsConnection(), [])
-  useLayoutEffect(() => () => bots.close(), [])
+  useLayoutEffect(() => {
+    // Nobody waits for a partition to end here, and some harm takes minutes to show.
+    const classDurationMs = networkDurationMs.peek()
+    networkDurationMs.value = null
+    return () => {
+      networkDurationMs.value = classDurationMs
+      bots.close()
+    }
+  }, [])
   const mission = getMissionIfLoaded(setup.missionId)
   const error = describeInvalidSetup(mission, setup)
   const isPlayable = mission !== null && error === null
@@ -60,29 +64,40 @@ export function BotCluster(props: BotClusterProps) {
   const lobby = session.link.lobby.value
   const cluster = selectedCluster(session)
   const status = bots.status.value
-  if (error === null && lobby !== null && cluster !== null && status !== null) {
-    const run = { bots, session, lobby, cluster, status }
-    return (
-      <>
-        <BotProjection {...run} classCode={props.classCode ?? null} />
-        {projection.state.value === 'here' ? <ProjectedHere {...run} /> : <Run {...props} {...run} />}
-      </>
-    )
-  }
+  const hasStarted = error === null && lobby !== null && cluster !== null && status !== null
+  return { run: hasStarted ? { bots, session, lobby, cluster, status } : null, error }
+}
+
+/** Runs a cluster of bots, and fills the page with it. The page must call `listenForKeys`. */
+export function BotCluster({ renderTopBar, ...choice }: BotClusterProps) {
+  const { run, error } = useBots(choice.setup)
   return (
-    <div class="frame bots">
-      {renderTopBar?.(null)}
-      {error === null ? (
-        <p class="bots-wait" role="status">
-          {texts.starting}
-        </p>
+    <>
+      {run && <BotProjection {...run} classCode={null} onUnanswered={enterFullScreen} />}
+      {run && projection.state.value === 'here' ? (
+        <ProjectedHere {...run} />
       ) : (
-        <InvalidSetup
-          error={error}
-          onReset={() => onChange({ ...DEFAULT_SETUP, ...(mission && { missionId: mission.id }) })}
-        />
+        <div class="frame bots">
+          {renderTopBar(run && <RunControls {...run} />)}
+          {run ? <RunColumns {...run} {...choice} /> : <NotStarted {...choice} error={error} />}
+          {run && <BottomBar {...run} />}
+        </div>
       )}
-    </div>
+    </>
+  )
+}
+
+type SetupChoice = Pick<BotClusterProps, 'setup' | 'onChange'>
+
+/** Says that the bots are starting, or why they cannot. */
+export function NotStarted({ setup: { missionId }, onChange, error }: SetupChoice & { error: string | null }) {
+  const reset = (): void => onChange({ ...DEFAULT_SETUP, ...(missionIds.includes(missionId) && { missionId }) })
+  return error === null ? (
+    <p class="bots-wait" role="status">
+      {texts.starting}
+    </p>
+  ) : (
+    <InvalidSetup error={error} onReset={reset} />
   )
 }
 
@@ -105,13 +120,27 @@ export function InvalidSetup({ error, onReset }: { error: string; onReset(): voi
   )
 }
 
-interface RunProps extends ClusterProps {
+export interface RunProps extends ClusterProps {
   bots: BotsConnection
   status: BotRunStatus
 }
 
-function Run({ setup, onChange, renderTopBar, ...run }: BotClusterProps & RunProps) {
-  const { bots, session, lobby, cluster, status } = run
+/** The clock, the speed and Start again, for a top bar. */
+export function RunControls({ bots, session, lobby, status }: RunProps) {
+  return (
+    <>
+      <RoundTime session={session} lobby={lobby} />
+      {lobby.phase === 'round' && <SpeedMenu session={session} lobby={lobby} />}
+      <Button kind="quiet" onClick={() => bots.start(status.setup)}>
+        {texts.restart}
+      </Button>
+    </>
+  )
+}
+
+/** The lists of the set-up, the stage, the fault buttons and the safety panel. */
+export function RunColumns({ setup, onChange, ...run }: SetupChoice & RunProps) {
+  const { session, lobby, cluster, status } = run
   const { mission } = requireRound(session)
   const tools = useTool(run)
   const columnProps = { session, lobby, cluster, mission, ...tools }
@@ -119,18 +148,8 @@ function Run({ setup, onChange, renderTopBar, ...run }: BotClusterProps & RunPro
   // While another mission loads, the lists stay those of the running one.
   const chosenMission = getMissionIfLoaded(setup.missionId)
   const fields = chosenMission === null ? { mission, setup: status.setup } : { mission: chosenMission, setup }
-  const controls = (
-    <>
-      <RoundTime session={session} lobby={lobby} />
-      {lobby.phase === 'round' && <SpeedMenu session={session} lobby={lobby} />}
-      <Button kind="quiet" onClick={() => bots.start(setup)}>
-        {texts.restart}
-      </Button>
-    </>
-  )
   return (
-    <div class="frame bots">
-      {renderTopBar?.(controls)}
+    <>
       <div class={isViewingNode ? 'frame-columns instructor-view is-node-view' : 'frame-columns instructor-view'}>
         <CentreColumn
           {...columnProps}
@@ -139,13 +158,10 @@ function Run({ setup, onChange, renderTopBar, ...run }: BotClusterProps & RunPro
         />
         {!isViewingNode && <SideColumn {...columnProps} Panel={SafetyPanel} />}
       </div>
-      <BottomBar {...run} hasNextButton={renderTopBar !== undefined}>
-        {renderTopBar === undefined && controls}
-      </BottomBar>
       <div class="instructor-say">
         {session.notice.value !== null && <Notice kind="info">{session.notice.value}</Notice>}
       </div>
-    </div>
+    </>
   )
 }
 
@@ -155,8 +171,13 @@ function describeMarks({ cluster, status }: RunProps, node: NodeId): string {
   return [role && texts.secretRole({ role }), node === status.soleBeliever && texts.believer].filter(Boolean).join(', ')
 }
 
+interface BotProjectionProps extends RunProps, Pick<ProjectionSource, 'onUnanswered'> {
+  /** The class whose projector view follows. Null lets any in this browser follow. */
+  classCode: string | null
+}
+
 /** Offers the cluster to the projector, with its belief and its marks. */
-function BotProjection({ classCode, ...run }: RunProps & { classCode: string | null }) {
+export function BotProjection({ classCode, onUnanswered, ...run }: BotProjectionProps) {
   const { session, cluster, status } = run
   subscribeToClusters(session)
   const { id, protocol } = requireRound(session).mission
@@ -173,7 +194,7 @@ function BotProjection({ classCode, ...run }: RunProps & { classCode: string | n
           : texts.caption.misconception({ mission, statement, believer: status.soleBeliever ?? 'all' }),
       notes: Object.fromEntries(cluster.nodes.map(node => [node, describeMarks(run, node)])),
     },
-    onUnanswered: enterFullScreen,
+    onUnanswered,
   })
   return null
 }
@@ -190,7 +211,7 @@ function RunStatus({ session, lobby, cluster, status: { soleBeliever } }: RunPro
 }
 
 /** Returns the sentence that says what the run is, or what to do next. */
-function chooseHint({ session, cluster, status }: RunProps): string {
+export function chooseHint({ session, cluster, status }: RunProps): string {
   const { hints } = texts
   const { protocol, scoring } = requireRound(session).mission
   const misconception = protocol.misconceptions[status.setup.rules ?? '']
@@ -211,13 +232,8 @@ function chooseHint({ session, cluster, status }: RunProps): string {
   return status.setup.faults === 'none' ? hints.inject : hints.watch
 }
 
-function BottomBar({
-  hasNextButton,
-  children,
-  ...run
-}: RunProps & { hasNextButton: boolean; children: ComponentChildren }) {
-  const { bots, session, lobby } = run
-  subscribeToClusters(session)
+/** Returns the action that ends the run, unless it is over, and opens its replay. */
+export function useReplayAction({ bots, session, lobby }: RunProps): NavAction {
   const [isOpening, setIsOpening] = useState(false)
   async function endAndOpenReplay(): Promise<void> {
     if (isOpening) return
@@ -226,25 +242,31 @@ function BottomBar({
     setIsOpening(false)
     if (error !== null) session.showNotice(texts[error])
   }
-  const isOver = lobby.phase !== 'round'
-  const replay: NavAction = {
-    label: isOver ? texts.openReplay : texts.endAndReplay,
-    run: () => void endAndOpenReplay(),
-  }
-  const action = isOver ? replay : pauseAction(run)
+  return { label: lobby.phase === 'round' ? texts.endAndReplay : texts.openReplay, run: () => void endAndOpenReplay() }
+}
+
+/** Steps a paused run. */
+export function NextEventButton({ session, lobby }: RunProps) {
+  if (!lobby.paused) return null
+  return (
+    <Button icon="step" onClick={() => stepToNextEvent(session)}>
+      {texts.nextEvent}
+    </Button>
+  )
+}
+
+function BottomBar(run: RunProps) {
+  subscribeToClusters(run.session)
+  const replay = useReplayAction(run)
+  const isOver = run.lobby.phase !== 'round'
   return (
     <div class="frame-bottom">
       {!isOver && <Button onClick={replay.run}>{replay.label}</Button>}
       <p class="frame-prompt" role="status">
         {chooseHint(run)}
       </p>
-      {children}
-      {lobby.paused && (
-        <Button icon="step" onClick={() => stepToNextEvent(session)}>
-          {texts.nextEvent}
-        </Button>
-      )}
-      {hasNextButton ? <NextButton action={action} /> : <Button onClick={action.run}>{action.label}</Button>}
+      <NextEventButton {...run} />
+      <NextButton action={isOver ? replay : pauseAction(run)} />
     </div>
   )
 }

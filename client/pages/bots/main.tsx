@@ -6,10 +6,7 @@ import '../instructor/frame/frame.css'
 import { texts } from '#text/bots'
 import { mountPage } from '../../components/mount.ts'
 import { listenForKeys } from '../../keys/bindings.ts'
-import { networkDurationMs } from '../instructor/faults/fault-commands.ts'
 import { BotsPage } from './bots-page.tsx'
 
-// Nobody waits for a partition to end here, and some harm takes minutes to show.
-networkDurationMs.value = null
 listenForKeys()
 mountPage(texts.pageTitle, <BotsPage />)

@@ -6,6 +6,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/bots'
 import { SelectField } from '../../components/forms.tsx'
 import { PositionField } from '../../components/position/position-field.tsx'
+import './bots.css'
 
 const missionIds = topics.filter(({ hasMission }) => hasMission).map(({ id }) => id)
 

@@ -151,8 +151,27 @@ function PhasePage(props: SessionProps) {
   const isOneScreen = isOneScreenMode.value
   const oneScreen = useLoaded(() => (isOneScreen ? import('./lesson/one-screen.tsx') : undefined), [isOneScreen])
   useKeyActions(showsHome ? {} : { oneScreen: toggleOneScreenMode, blank: () => toggleBlank(props) })
-  if (showsHome) return <LazyHome {...props} />
-  if (isOneScreen) return oneScreen && <oneScreen.OneScreenView {...props} />
+  const page = showsHome ? (
+    <LazyHome {...props} />
+  ) : isOneScreen ? (
+    oneScreen && <oneScreen.OneScreenView {...props} />
+  ) : (
+    <ClassPage {...props} />
+  )
+  const { shown } = lobby
+  if (shown?.slide.kind !== 'demo') return page
+  const isCovered = showsHome || session.question.value !== null
+  return (
+    <LazyBotsStep key={shown.sinceMs} {...props} missionId={shown.slide.missionId} isCovered={isCovered}>
+      {page}
+    </LazyBotsStep>
+  )
+}
+
+const LazyBotsStep = lazyComponent(async () => (await import('./lesson/bots-step.tsx')).BotsStep)
+
+function ClassPage(props: SessionProps) {
+  const { session, lobby } = props
   if (lobby.phase === 'round') return <RoundView key={lobby.round} {...props} />
   const isJoining = lobby.shown === undefined ? lobby.phase === 'lobby' : lobby.shown.slide.kind === 'code'
   return isJoining && session.question.value === null ? (

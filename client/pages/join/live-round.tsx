@@ -41,10 +41,9 @@ function createPlayback(mission: Mission): (isPaused: boolean) => StageScene {
     if (!isPaused) roundMs += Math.min(FRAME_MS_MAX, nowMs - calledAtMs)
     calledAtMs = nowMs
     const scene = sceneAt(roundMs)
-    // The bots stand for students, so they get a student's shape. Followers need no label, and groups no caption.
+    // Followers need no label, and groups no caption.
     const nodes = scene.nodes.map((node): StageNode => ({
       ...node,
-      shape: 'circle',
       labelLines: node.fill === 'empty' ? [] : node.labelLines,
     }))
     const faults = scene.faults.filter(({ mark }) => mark === 'partition')

@@ -2,6 +2,7 @@
 // through. The built-in plans are in `shared/lesson/plans`.
 
 import type { Level, Stage } from '../../sim/model/types.ts'
+import type { BotSetup } from '../bot-setup.ts'
 import type { Question } from '../questions/question.ts'
 import type { ResultPart, Slide } from './slides.ts'
 
@@ -78,7 +79,8 @@ export type Cue = { late?: LateCuePolicy } & (
   | { kind: 'result'; part: ResultPart }
   /** With `isVoted`, the next press asks the card's question on all screens. */
   | { kind: 'card'; card: string; isVoted?: boolean }
-  | { kind: 'demo' | 'sentences' | 'mistakes' }
+  | BotsCue
+  | { kind: 'sentences' | 'mistakes' }
   /** Sets up the mission and starts its briefing. */
   | { kind: 'rules' }
   /**
@@ -91,6 +93,12 @@ export type Cue = { late?: LateCuePolicy } & (
   | { kind: 'lab' }
   | QuestionCue
 )
+
+/** A cluster of bots, which the instructor view runs and projects. Read its set-up with `botSetupOf`. */
+export type BotsCue = { kind: 'demo'; bots?: BotSetup }
+
+/** Returns a cue's set-up. By default, bots play the lesson's mission by the correct rules, under its fault plan. */
+export const botSetupOf = ({ bots }: BotsCue, missionId: string): BotSetup => bots ?? { missionId, faults: 'mission' }
 
 /** A question that the instructor prepared. Its vote opens when the lesson reaches it. */
 export type QuestionCue = { kind: 'question' } & Pick<Question, 'text' | 'options' | 'right'>
@@ -121,8 +129,8 @@ export const CUE_KINDS = [
 ] as const satisfies readonly Cue['kind'][]
 
 /** Returns whether a cue shows, plays or reviews the lesson's mission. */
-export const needsMission = ({ kind }: Cue): boolean =>
-  ['rules', 'round', 'screens', 'result', 'demo', 'mistakes'].includes(kind)
+export const needsMission = (cue: Cue): boolean =>
+  cue.kind === 'demo' ? cue.bots === undefined : ['rules', 'round', 'screens', 'result', 'mistakes'].includes(cue.kind)
 
 /** The missions whose boards show a split. Their ready lessons have Compare screens after the guided round. */
 export const SCREENS_MISSION_IDS: readonly string[] = ['quorum-store', 'election', 'heartbeat']

@@ -19,6 +19,8 @@ import type {
   LessonPlan,
   LessonFaults,
 } from '../../classroom/lesson/plan.ts'
+import { botSetupOf } from '../../classroom/lesson/plan.ts'
+import { findInvalidField } from '../../classroom/bot-setup.ts'
 import { SUMMARY_SENTENCE_COUNT } from '../../classroom/lesson/slides.ts'
 import type { Slide } from '../../classroom/lesson/slides.ts'
 import { countedSummariesOf, withProjectedStory } from '../../classroom/round-results.ts'
@@ -250,6 +252,11 @@ function configureCue(
  */
 function validateLessonPlan(missions: MissionsById, record: ClassRecord, plan: LessonPlan): ServerError | null {
   if (findUnknownIdInPlan(plan) !== null) return UNKNOWN_ID
+  for (const cue of plan.steps.flatMap(({ cues }) => cues)) {
+    if (cue.kind !== 'demo' || cue.bots === undefined) continue
+    const played = findMission(missions, cue.bots.missionId)
+    if (played === undefined || findInvalidField(played, cue.bots) !== null) return UNKNOWN_ID
+  }
   const { mission } = plan
   if (lacksMission(mission.missionId)) return record.phase === 'round' ? ROUND_IN_PROGRESS : null
   const rounds = cuePositionsOf(plan).flatMap(position => roundCueAt(plan, position) ?? [])
@@ -325,8 +332,9 @@ function slideOf(record: ClassRecord, running: RunningLesson, cue: ResolvedCue):
       // Every page receives the slide, so it must not hold the right answer.
       return { kind: 'text', title: slide.text, markdown: '' }
     case 'demo':
+      return { kind: 'demo', missionId: botSetupOf(slide, running.plan.mission.missionId).missionId }
     case 'challenge':
-      return { kind: slide.kind, missionId: running.plan.mission.missionId }
+      return { kind: 'challenge', missionId: running.plan.mission.missionId }
     case 'sentences':
       return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
     case 'sheet':

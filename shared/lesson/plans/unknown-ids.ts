@@ -31,6 +31,7 @@ export function findUnknownId(item: Slide | Cue): UnknownId | null {
     const known = missionTopics.flatMap(({ id, hasChallenge }) => (hasChallenge ? id : []))
     return firstUnknown('mission', [item.missionId], known)
   }
+  if ('bots' in item) return firstUnknown('mission', [item.bots.missionId])
   if ('sheets' in item) return firstUnknown('sheet', item.sheets)
   return 'missionId' in item ? firstUnknown('mission', [item.missionId]) : null
 }

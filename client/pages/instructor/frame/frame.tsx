@@ -104,6 +104,8 @@ export interface BottomBarProps extends SessionProps {
   action: NavAction
   /** Another way to go on, beside the yellow button. */
   otherAction?: NavAction | null
+  /** What a clicker does, if not `action`. */
+  clickerAction?: NavAction
   back?: NavAction | null
   /** Leaves the current step of the lesson. */
   skipStep?: NavAction | null
@@ -120,6 +122,7 @@ function BottomBar({
   prompt,
   action,
   otherAction,
+  clickerAction,
   back = null,
   skipStep,
   skipVote,
@@ -154,7 +157,7 @@ function BottomBar({
         </Button>
       )}
       {otherAction && <Button onClick={otherAction.run}>{otherAction.label}</Button>}
-      <NextButton action={action} />
+      <NextButton action={action} clickerAction={clickerAction} />
     </footer>
   )
 }

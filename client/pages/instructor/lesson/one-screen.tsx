@@ -6,11 +6,12 @@ import { LiveProjectorView } from '../between-rounds/preview.tsx'
 import { KEY_MAP, useKeyActions } from '../../../keys/bindings.ts'
 import { enterFullScreen } from '../../../navigation/full-screen.ts'
 import { toggleOneScreenMode } from '../frame/frame.tsx'
+import { useNextKeys } from '../frame/next-button.tsx'
 import { projectAction } from '../round/project-button.tsx'
 import { ClusterControls } from '../round/projected-here.tsx'
-import { hasSecretRoles, isProjecting } from '../state/projection.ts'
+import { hasSecretRoles, isProjecting, projectionSource } from '../state/projection.ts'
 import { useRoundPrompt } from '../round/prompt.tsx'
-import { extendRound } from '../round/time-controls.tsx'
+import { extendRound, pauseAction } from '../round/time-controls.tsx'
 import type { SessionProps } from '../state/session.ts'
 import { useConceptCardQuestion } from './card-question.ts'
 import { useNavigation } from './navigation.ts'
@@ -62,6 +63,16 @@ function RoundButtons(props: SessionProps) {
 function BetweenRoundsButtons(props: SessionProps) {
   const { next, skipStep } = useNavigation(props)
   const startPoll = useConceptCardQuestion(props)
+  // Between rounds, only a cluster of bots is projected.
+  const session = isProjecting.value && props.session.question.value === null ? projectionSource.value?.session : null
+  const lobby = session?.link.lobby.value
+  if (session && lobby?.phase === 'round')
+    return (
+      <>
+        <ClusterControls session={session} lobby={lobby} />
+        <StepButtons next={pauseAction({ session, lobby })} skip={next} clickerAction={next} />
+      </>
+    )
   return (
     <>
       {startPoll !== null && (
@@ -74,8 +85,16 @@ function BetweenRoundsButtons(props: SessionProps) {
   )
 }
 
-function StepButtons({ next, skip }: { next: NavAction; skip: NavAction | null }) {
-  useKeyActions({ next: next.run })
+function StepButtons({
+  next,
+  skip,
+  clickerAction,
+}: {
+  next: NavAction
+  skip: NavAction | null
+  clickerAction?: NavAction
+}) {
+  useNextKeys(next, clickerAction)
   return (
     <>
       {skip !== null && (

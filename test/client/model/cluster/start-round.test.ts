@@ -20,6 +20,13 @@ describe("the start page's round", () => {
     expect(scene.packets.some(({ departMs, arriveMs }) => departMs < scene.nowMs && scene.nowMs < arriveMs)).toBe(true)
   })
 
+  test('starts again after three minutes', () => {
+    const sceneAt = createPlayer()
+    const { nodes } = sceneAt(START_ROUND_FROM_MS)
+    expect(sceneAt(180_000).nodes.filter(({ isLeader }) => isLeader)).toEqual([])
+    expect(sceneAt(180_000 + START_ROUND_FROM_MS).nodes).toEqual(nodes)
+  })
+
   test('has a caption that follows the election, the partition and the power failure', () => {
     const sceneAt = createPlayer()
     const kinds = Array.from({ length: 170 }, (_, second) => momentOf(sceneAt(second * 1_000)).kind)

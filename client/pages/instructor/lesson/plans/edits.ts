@@ -6,14 +6,16 @@ import type { Cue, CueOrigins, LessonPlan, LessonStep } from '#shared/classroom/
 import { cueAt, cuePositionsOf, isOwnMaterial } from '#shared/lesson/plans/cues.ts'
 import { screensStep } from '#shared/lesson/plans/presets.ts'
 import { PUZZLE_MINUTES } from '#shared/lesson/plans/puzzle-step.ts'
-import { findTopic } from '#shared/lesson/topics.ts'
+import { findTopic, lacksMission } from '#shared/lesson/topics.ts'
 import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
 import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import { scanMarkup } from '#shared/lesson/markup/syntax.ts'
 import type { DraftCue, LessonDraft } from '../../../../storage/lesson-drafts.ts'
+import { DEFAULT_SETUP } from '../../../bots/address.ts'
 import { EMPTY_QUESTION, withoutEmptyOptions } from '../material/parts.tsx'
 
 const PUZZLE_DEFAULT = 'stale-read'
+const BOTS_MINUTES = 4
 
 /** Starts a draft of `base` under the given title. */
 export function createDraft(base: LessonPlan, title: string, selected: LessonDraft['selected']): LessonDraft {
@@ -56,14 +58,16 @@ export function addStep(draft: LessonDraft, cue: Cue): LessonDraft {
       ? { kind: 'puzzle', minutes: PUZZLE_MINUTES, cues: [cue] }
       : cue.kind === 'screens'
         ? screensStep
-        : { kind: 'concepts', minutes: 1, cues: [cue] }
+        : cue.kind === 'demo'
+          ? { kind: 'demo', minutes: BOTS_MINUTES, cues: [cue] }
+          : { kind: 'concepts', minutes: 1, cues: [cue] }
   const steps = draft.plan.steps.toSpliced(step, 0, added)
   return withSteps(draft, steps, { step, cue: 0 })
 }
 
 /**
- * Adds a cue after the selected one, or at the start of the selected step. A puzzle and Compare screens get a step of
- * their own.
+ * Adds a cue after the selected one, or at the start of the selected step. A puzzle, Compare screens and a cluster of
+ * bots get a step of their own.
  */
 export function addCue(draft: LessonDraft, added: Cue): LessonDraft {
   const { steps } = draft.plan
@@ -71,7 +75,7 @@ export function addCue(draft: LessonDraft, added: Cue): LessonDraft {
   const current = steps[step]
   // What follows the class code is no part of joining.
   const isAfterJoining = current?.cues[cue]?.kind === 'code' && cue === current.cues.length - 1
-  const needsStep = isAfterJoining || added.kind === 'puzzle' || added.kind === 'screens'
+  const needsStep = isAfterJoining || ['puzzle', 'screens', 'demo'].includes(added.kind)
   if (current === undefined || (needsStep && steps.length < STEPS_MAX)) return addStep(draft, added)
   const changed = withCues(current, current.cues.toSpliced(cue + 1, 0, added))
   return withSteps(draft, steps.with(step, changed), { step, cue: cue + 1 })
@@ -165,6 +169,8 @@ export function newCue(kind: Cue['kind'], missionId = ''): Cue {
       return { kind, sheet: 'reflection', minutes: SHEET_MINUTES_DEFAULT }
     case 'puzzle':
       return { kind, puzzle: findTopic(missionId)?.lessonPuzzle ?? PUZZLE_DEFAULT }
+    case 'demo':
+      return lacksMission(missionId) ? { kind, bots: DEFAULT_SETUP } : { kind }
     case 'round':
       return { kind, minutes: ROUND_MINUTES_DEFAULT }
     case 'screens':

@@ -1,8 +1,16 @@
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
+import type { BotSetup } from '#shared/classroom/bot-setup.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
 import { roundMinutesOf } from '#shared/classroom/round-length.ts'
-import { STEP_KINDS, STEP_MINUTES_MAX, STEP_MINUTES_UNIT, STEP_TEXT_LENGTH_MAX } from '#shared/classroom/lesson/plan.ts'
+import {
+  botSetupOf,
+  STEP_KINDS,
+  STEP_MINUTES_MAX,
+  STEP_MINUTES_UNIT,
+  STEP_TEXT_LENGTH_MAX,
+} from '#shared/classroom/lesson/plan.ts'
 import type { Cue, LessonPlan, LessonStep } from '#shared/classroom/lesson/plan.ts'
 import {
   RESULT_PARTS,
@@ -20,6 +28,7 @@ import { PositionField } from '../../../../components/position/position-field.ts
 import { getMissionIfLoaded } from '../../../../loader/missions.ts'
 import { texts as instructorTexts } from '#text/instructor'
 import { texts } from '#text/lesson-plans'
+import { BotSetupFields } from '../../../bots/setup-fields.tsx'
 import { builtInGuidance, conceptCardName, missionName } from '../names.ts'
 import { QuestionEditor } from '../material/question-editor.tsx'
 import { withStartPosition } from './edits.ts'
@@ -128,6 +137,9 @@ export function CueFields({
         />
       )}
       {cue.kind === 'puzzle' && <PuzzleField value={cue.puzzle} onChange={puzzle => onChange({ ...cue, puzzle })} />}
+      {cue.kind === 'demo' && (
+        <BotsFields setup={botSetupOf(cue, missionId)} onChange={bots => onChange({ ...cue, bots })} />
+      )}
       {cue.kind === 'screens' && (
         <SelectField
           label={t.part}
@@ -204,6 +216,14 @@ export function CueFields({
       )}
     </div>
   )
+}
+
+function BotsFields({ setup, onChange }: { setup: BotSetup; onChange(setup: BotSetup): void }) {
+  // While another mission loads, the lists stay, and so does the focus.
+  const loaded = useRef<{ mission: Mission; setup: BotSetup } | null>(null)
+  const mission = getMissionIfLoaded(setup.missionId)
+  if (mission !== null) loaded.current = { mission, setup }
+  return loaded.current && <BotSetupFields {...loaded.current} onChange={onChange} />
 }
 
 function PuzzleField(props: { value: string; onChange(id: string): void }) {
