@@ -64,7 +64,7 @@ export type Slide =
   | { kind: 'terms' }
   /** The homework that is due. It follows the class's list while it is shown. */
   | { kind: 'home' }
-  /** A cluster of bots. What they believe stays in the lesson's cue, so that the class can be asked about it. */
+  /** A cluster of bots. Its set-up stays in the cue of the lesson, which only instructors receive. */
   | { kind: 'demo'; missionId: string }
   /** A puzzle that every student attacks or, with `attack`, the codes of a win that the class looks at. */
   | { kind: 'puzzle'; puzzle: string; attack?: readonly string[] }
