@@ -16,14 +16,23 @@ import { DEFAULT_TIMING } from '#server/programs/limits.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { leaderMapWorksheet } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { election } from '#shared/missions/election/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { findPuzzle } from '#shared/puzzles/registry.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { launch } from '../e2e/browser.ts'
 import { drawing, newPage } from '../e2e/page-pool.ts'
 import { makeMoveByMouse } from '../e2e/puzzles/steps.ts'
 import { advanceToOption, chooseOption } from '../e2e/student/steps.ts'
-import { expectOk, factsOf, joinAt, openClassAt, startTestServer, until } from '../server/harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  joinAt,
+  openClassAt,
+  startTestServer,
+  until,
+  startRound,
+} from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { httpRequest } from '../server/harness/played-class.ts'
 import { runBriefly, solutionOf } from '../server/programs/programs.ts'
@@ -106,8 +115,8 @@ async function gatherClass(): Promise<Classroom> {
 }
 
 /** The nodes that lead the first cluster now. */
-function leadersOf(instructorPage: TestPage): readonly NodeId[] {
-  const leaders = watchLeaders(election)
+function leadersOf(instructorPage: TestPage, mission = missions['election']!): readonly NodeId[] {
+  const leaders = watchLeaders(mission)
   for (const fact of factsOf(instructorPage, 0)) leaders.onFact(fact)
   return leaders.current()
 }
@@ -224,6 +233,27 @@ async function breakPuzzle(): Promise<void> {
   await capture('course', page)
 }
 
+/** Projects a cluster of Raft whose leader is in the minority of a partition, once the other side has elected its own. */
+async function projectCluster(): Promise<void> {
+  const mission = missions['replicated-log']!
+  const { opened, instructor: instructorPage } = await createTestClass(server.url, 0)
+  const address = `#${opened.code}.${opened.secret}`
+  const instructor = await open(`/instructor${address}`)
+  const projector = await instructor.context().newPage()
+  await projector.goto(`${server.url}/projector${address}`)
+  await startRound(instructorPage, 5, false, { mission: mission.id, level: 'L2' })
+  await instructor.locator('.stage-head').getByRole('button', { name: 'Show on projector' }).click()
+  const nowMs = (): number => factsOf(instructorPage, 0).at(-1)?.atMs ?? 0
+  await until('a log', () => nowMs() > 40_000)
+  const partition = { type: 'partition', params: { side: ['leaders-minority'] }, durationMs: null }
+  await expectOk(instructorPage.command({ kind: 'fault', cluster: 0, seed: 1, ...partition }))
+  await until('two leaders', () => leadersOf(instructorPage, mission).length === 2)
+  const electedMs = nowMs()
+  await until('a commit', () => nowMs() > electedMs + 25_000)
+  await expectOk(instructorPage.command({ kind: 'pause' }))
+  await capture('projector-cluster', projector)
+}
+
 async function reportProgram(): Promise<void> {
   const command = solutionOf('broadcast', { hasBug: true })
   const { report } = await runBriefly('broadcast', command, {
@@ -249,6 +279,7 @@ try {
   const recording = recordings[0]?.id ?? ''
   await reviewRound(classroom, recording)
   await gradeSheets(classroom, recording)
+  await projectCluster()
   await breakPuzzle()
   await reportProgram()
 } finally {

@@ -10,7 +10,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as all } from '#text/projector'
 import { texts as resultTexts } from '#text/results'
 import { useTick } from '../../components/hooks/use-tick.ts'
-import { InvariantStatusIcon, Stage } from '../../components/index.ts'
+import { formatClassCode, InvariantStatusIcon, Stage } from '../../components/index.ts'
 import { VERDICT_ICONS } from '../../components/verdict-icons.ts'
 import { ReplicaTable } from '../../components/stage/replica-table.tsx'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
@@ -18,12 +18,16 @@ import { createClusterClock } from '../../model/cluster/cluster-clock.ts'
 import { describeSkew } from '../../model/cluster/fault-state.ts'
 import { createClusterObserver, PACKET_RETENTION_MS } from '../../model/cluster/observer.ts'
 import type { ClusterObserver, SceneOptions } from '../../model/cluster/observer.ts'
-import type { ClusterSetup, ClusterState, ProjectedCluster } from '../../model/cluster/projected-cluster.ts'
-import type { SafetyStatus } from '../../model/cluster/projected-cluster.ts'
+import type {
+  ClusterSetup,
+  ClusterState,
+  ProjectedCluster,
+  SafetyStatus,
+} from '../../model/cluster/projected-cluster.ts'
 import { toStageFault } from '../../model/cluster/stage-fault.ts'
 import type { StageScene } from '../../phaser/scene.ts'
 import { classTimeMs } from '../../room/class-time.ts'
-import { JoinAddress, Screen } from './screen.tsx'
+import { Screen } from './screen.tsx'
 import './projector.css'
 import './cluster.css'
 
@@ -78,7 +82,7 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
           </p>
           {classCode !== null && (
             <p>
-              <JoinAddress code={classCode} />
+              {texts.code} <b class="mono">{formatClassCode(classCode)}</b>
             </p>
           )}
         </>
@@ -86,7 +90,7 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
     >
       <Stage theme="light" label={texts.label} scene={() => sceneOf(read())} revision={state} />
       <div class="projector-cluster-side">
-        <ReplicaTable mission={mission} nodes={setup.nodes} badges={state.badges} />
+        <ReplicaTable mission={mission} nodes={setup.nodes} badges={state.badges} partitions={scene.partitions} />
         <Safety mission={mission} {...state.safety} />
       </div>
     </Screen>

@@ -53,8 +53,9 @@ async function measureCpuPercent(browser: Browser, durationMs: number): Promise<
 
 /** Opens the three pages in the lobby of a class. `size` names the screenshots. */
 export async function openClassPages(browsers: Browsers, url: string, { code, secret }: CreatedClass, size: number) {
-  const { page: instructor, cdp } = await openPage(browsers.instructor)
-  const { page: projector } = await openPage(browsers.instructor)
+  const { page: instructor, cdp, context } = await openPage(browsers.instructor)
+  // Only a page of the same context can follow a projected cluster.
+  const projector = await context.newPage()
   const { page: student } = await openPage(browsers.student)
   const pages = Object.entries({ instructor, projector, student })
   const errors: string[] = []
@@ -71,6 +72,14 @@ export async function openClassPages(browsers: Browsers, url: string, { code, se
     takeShots,
     /** The URLs that a student's browser downloads. */
     files: await joinInBrowser(student, url, code),
+
+    /** Puts the first cluster of the running round on the projector, where it stays until the round ends. */
+    async projectCluster(): Promise<void> {
+      await instructor.locator('.stage-head').getByRole('button', { name: 'Show on projector' }).click()
+      await appears(projector, '.projector-cluster .stage[aria-busy=false]')
+      // A busy projector view answers late, and the instructor view has then entered one-screen mode.
+      if ((await instructor.locator('.stage-head').count()) === 0) await instructor.keyboard.press('w')
+    },
 
     /** Plays as the student for a time. */
     async measurePlay(durationMs: number) {

@@ -210,6 +210,7 @@ async function playClass(
   await control.command({ kind: 'brief' })
   await sleep(BRIEFING_MS)
   const startWaitMs = await measureLongestWaitMs(url, () => control.command({ kind: 'start', chaos: true }))
+  await pages?.projectCluster()
   const before = await requestUsage(server)
   const startMs = performance.now()
   const [play] = await Promise.all([pages?.measurePlay(seconds * 1_000), sleep(seconds * 1_000), disturb?.()])

@@ -54,6 +54,26 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
     expect(view.texts('.topbar button')).toContain(voteText.key)
   })
 
+  test('waits under Ask while a cluster is projected, on every page, and Pause is then just Pause', async () => {
+    const { view, openView } = await openDueQuestion()
+    await view.find('.frame-next', poll.button)
+    const lectern = await openView()
+    await lectern.click('button', viewText.projection.start)
+    await advanceUntilShown(site, view, '.topbar button', voteText.askWaiting({ count: 1 }))
+    expect(view.texts('.frame-next span')).toEqual([viewText.bar.pause])
+  })
+
+  test("waits under Ask if only the instructor injects a lesson's faults", async () => {
+    const { instructor, command, openView } = await openClass(site, 1)
+    const plan = { ...firstLesson, mission: { ...firstLesson.mission, faults: 'none' as const } }
+    await command({ kind: 'session', plan })
+    await startGuidedRound(instructor, plan, true)
+    await command({ kind: 'speed', speed: 4 })
+    const view = await openView()
+    await advanceUntilShown(site, view, '.topbar button', voteText.askWaiting({ count: 1 }))
+    expect(view.texts('.frame-next span')).toEqual([viewText.bar.pause])
+  })
+
   test('does not exist for the trial student, whose round leads to the replay or the next round', async () => {
     const { instructor, joinAsTrial, openView, endRound } = await openClass(site)
     await joinAsTrial()

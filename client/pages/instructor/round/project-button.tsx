@@ -35,7 +35,6 @@ export function ProjectButton({ session, lobby }: SessionProps) {
   return (
     <Button
       kind={isProjecting.value ? 'light' : 'plain'}
-      icon="eye"
       disabledReason={hasSecretRoles.value ? texts.secretRoles : null}
       {...(source.caption.isClassRound && { title: hints.join(' ') })}
       onClick={run}

@@ -1,25 +1,28 @@
 // The projector's picture of a cluster in the instructor's own tab, with the controls that name no student.
 
+import { useEffect } from 'preact/hooks'
 import { faultTitle } from '#shared/describe/faults.ts'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/instructor-view'
 import { Button } from '../../../components/index.ts'
 import { KEY_MAP, useKeyActions } from '../../../keys/bindings.ts'
 import { enterFullScreen, leaveFullScreen } from '../../../navigation/full-screen.ts'
-import { useEffect } from 'preact/hooks'
 import { ClusterScreen } from '../../projector/cluster.tsx'
 import { HealAllButton, quickFaultsFor } from '../faults/fault-bar.tsx'
 import { startFault } from '../faults/fault-commands.ts'
 import { projectedCluster, toggleProjection } from '../state/projection.ts'
-import { selectedCluster, subscribeToClusters } from '../state/session.ts'
+import { requireRound, selectedCluster, selectionKeys, subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { pauseAction, stepToNextEvent } from './time-controls.tsx'
 import '../lesson/one-screen.css'
 
-/** Offers the four quick faults and Heal all, and binds the key that steps. */
+/** Offers the four quick faults and Heal all, and binds the keys that step and that choose a cluster. */
 export function ClusterControls({ session, lobby }: SessionProps) {
   subscribeToClusters(session)
-  useKeyActions(lobby.paused ? { step: () => stepToNextEvent(session) } : {})
+  useKeyActions({
+    ...selectionKeys(session, index => (requireRound(session).selected.value = index)),
+    ...(lobby.paused && { step: () => stepToNextEvent(session) }),
+  })
   const cluster = selectedCluster(session)
   if (cluster === null) return null
   return (

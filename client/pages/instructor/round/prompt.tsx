@@ -13,7 +13,7 @@ import { currentRunbookState } from '../lesson/runbook-panel.tsx'
 import { currentGuidance, firstSentence, headlineOf } from '../lesson/names.ts'
 import { nextPollAction, withProjectorRestored } from '../lesson/navigation.ts'
 import { dueQuestion, setQuestionStatus, trackQuestions } from '../lesson/round-questions.ts'
-import { subscribeToTicks } from '../state/session.ts'
+import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { hasOnlyOwnFaults, hasSecretRoles, isProjecting } from '../state/projection.ts'
 import { projectAction } from './project-button.tsx'
@@ -53,22 +53,33 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
       action: { label: texts.poll.button, run: () => askQuestion(session, due) },
       skipVote: { label: lessonPlanText.next.skipVote, run: () => setQuestionStatus(lobby, due.text, 'skipped') },
     }
-  const isUnseen = !isProjecting.value && lobby.projectorHidesFaults && !hasSecretRoles.value
-  if (isUnseen && hasOnlyOwnFaults(session) && lobby.isPractice !== true)
-    return {
-      prompt: { kind: 'note', text: viewTexts.projection.offer },
-      otherAction: projectAction({ session, lobby }),
-      action: pause,
-    }
   const running = session.runningPlan.value
   const { cueAges } = currentRunbookState(session, lobby)
   const cue = cueAges.find(({ isCurrent, ageMs }) => isCurrent && ageMs <= CUE_AGE_MS_MAX)?.cue
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
+  if (isProjectionDue({ session, lobby })) {
+    const isUntouched = planned === '' && selectedCluster(session)?.observer.faults.length === 0
+    return {
+      prompt: isUntouched
+        ? { kind: 'note', text: viewTexts.projection.offer }
+        : { kind: 'say', text: firstSentence(planned) },
+      otherAction: projectAction({ session, lobby }),
+      action: pause,
+    }
+  }
   // A mission's cues address a class.
   if (planned !== '' || cue === undefined || lobby.isTrialRound === true)
     return { prompt: { kind: 'say', text: firstSentence(planned) }, action: pause }
   return { prompt: { kind: 'note', text: firstSentence(cue.text) }, action: pause }
 }
+
+/** Returns whether the instructor injects all faults, and the room cannot see their effect yet. */
+const isProjectionDue = ({ session, lobby }: SessionProps): boolean =>
+  hasOnlyOwnFaults(session) &&
+  !isProjecting.value &&
+  lobby.projectorHidesFaults &&
+  !hasSecretRoles.value &&
+  lobby.isPractice !== true
 
 /** Shows the votes in place of the stage. Unlike a dialog, it leaves Space to the bottom bar. */
 export function RoundVote({ question }: { question: QuestionView }) {

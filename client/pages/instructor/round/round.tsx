@@ -5,7 +5,7 @@ import { playSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor-view'
 import { InstructorFrame } from '../frame/frame.tsx'
 import { isAdvanced } from '../state/advanced.ts'
-import { selectedCluster } from '../state/session.ts'
+import { selectedCluster, selectionKeys } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { RoundAdvanced } from './advanced.tsx'
 import { CentreColumn, SideColumn, useTool } from './cluster-columns.tsx'
@@ -22,17 +22,15 @@ export function RoundView({ session, lobby }: SessionProps) {
   const { tool, setTool } = useTool({ session, lobby })
   const round = session.round.value
   const mission = round?.mission
-  const clusterCount = lobby.clusters.length
   const cluster = selectedCluster(session)
   const question = session.question.value
   const select = (index: number): void => {
-    if (index >= clusterCount || round === null) return
+    if (round === null) return
     round.selected.value = index
     if (tool?.kind !== 'more-faults' && tool?.kind !== 'fault-form') setTool(null)
   }
   useKeyActions({
-    select: digit => select(Number(digit) - 1),
-    cycle: key => select(((round?.selected.value ?? 0) + (key === 'N' ? 1 : -1) + clusterCount) % clusterCount),
+    ...selectionKeys(session, select),
     students: () => (session.sheet.value = 'people'),
     ask: () => (session.sheet.value = 'ask'),
   })

@@ -212,3 +212,15 @@ export const requireRound = (session: InstructorSession): InstructorRound =>
 export function selectedCluster(session: InstructorSession): ObservedCluster | null {
   return session.classView.value?.clusters[requireRound(session).selected.value] ?? null
 }
+
+/** Returns the handlers of the keys that choose a cluster. They call `select` only with one that exists. */
+export function selectionKeys(session: InstructorSession, select: (index: number) => void) {
+  const count = session.link.lobby.value?.clusters.length ?? 0
+  return {
+    select(digit: string): void {
+      if (Number(digit) <= count) select(Number(digit) - 1)
+    },
+    cycle: (key: string): void =>
+      select(((session.round.value?.selected.value ?? 0) + (key === 'N' ? 1 : -1) + count) % count),
+  }
+}
