@@ -47,7 +47,8 @@ function summarizeBank({ ledger }: Self['disk'], response: BankResponse | null):
 /** Shows the bank's queue and ledger, or the payment that a till has tried most often. */
 function badge(self: Self): Badge<BadgesText> {
   // A crashed node's memory is an empty object.
-  const { queue = [], lastResponse = null, attempts }: Partial<Self['memory']> = self.memory
+  const memory: Partial<Self['memory']> = self.memory
+  const { queue = [], lastResponse = null, attempts } = memory
   if (isBank(self))
     return { fill: 'full', label: String(queue.length), summary: summarizeBank(self.disk, lastResponse) }
   const payments = attempts === undefined ? [] : unconfirmedPayments(self)
