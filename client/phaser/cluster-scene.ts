@@ -1,13 +1,17 @@
 import { drawPackets } from './layers/packets.ts'
-import type { DrawnPacket } from './layers/packets.ts'
-import { layOutScene } from './layers/scene-layout.ts'
-import type { SceneLayout } from './layers/scene-layout.ts'
-import { clearTextTextures, createLayers, drawStaticLayers } from './layers/stage-layers.ts'
+import { clearTextures, createLayers, drawStaticLayers } from './layers/stage-layers.ts'
 import type { StageLayers } from './layers/stage-layers.ts'
-import { isSliding, withoutSliding } from './layout.ts'
-import { PolledScene } from './renderer.ts'
-import type { PollResult, SceneHost } from './renderer.ts'
-import type { StageOptions, StageScene } from './scene.ts'
+import { isSliding, layOutScene, withoutSliding } from './layout.ts'
+import { placePackets } from './packet-layout.ts'
+import type { PlacedPacket } from './packet-layout.ts'
+import { PolledScene, startRenderer } from './renderer.ts'
+import type { PollResult, RendererOptions, SceneHost } from './renderer.ts'
+import { STAGE_FONT_PX } from './scene.ts'
+import type { Point, SceneLayout, StageHandle, StageOptions, StagePacket, StageScene } from './scene.ts'
+import { distancePx } from './stroke.ts'
+
+/** A stage does not grow with its font if less than this would be left of it, in its own px. */
+const SIZE_MIN = { width: 340, height: 170 }
 
 /** Draws a cluster. Every position is computed from the `StageScene` and its time, so a replay can run backwards. */
 export class ClusterScene extends PolledScene {
@@ -15,7 +19,7 @@ export class ClusterScene extends PolledScene {
   /** What was drawn last, and where. */
   protected state: StageScene
   protected layout: SceneLayout
-  protected packets: readonly DrawnPacket[] = []
+  protected packets: readonly PlacedPacket[] = []
   #layers!: StageLayers
   #layoutKey = ''
   #lastPoll = { nowMs: NaN, packetsKey: '' }
@@ -52,8 +56,13 @@ export class ClusterScene extends PolledScene {
   }
 
   override invalidate(): void {
-    clearTextTextures(this.#layers)
+    clearTextures(this.#layers)
     this.#layers.cacheKey = ''
+  }
+
+  /** Returns the messages that are drawn at a point. */
+  packetsAt(point: Point): readonly StagePacket[] {
+    return this.packets.find(placed => distancePx(placed, point) < this.layout.packetPx * 0.8)?.packets ?? []
   }
 
   protected readState(): StageScene {
@@ -62,14 +71,39 @@ export class ClusterScene extends PolledScene {
 
   /** Lays out the scene and draws all but its packets. Returns whether anything has changed. */
   #drawStatic(): boolean {
-    this.layout = layOutScene(this.state, this.surface.size)
-    const layoutKey = JSON.stringify([this.layout.positions, this.state.faults.map(({ id }) => id)])
-    if (layoutKey !== this.#layoutKey) this.options.onLayout?.(this.layout.positions)
+    const { size, zoom } = this.surface
+    this.layout = layOutScene(this.state, size)
+    const { positions, labels } = this.layout
+    const looks = this.state.nodes.map(({ fill, isLeader, badge, state }) => [fill, isLeader, badge, state])
+    const layoutKey = JSON.stringify([positions, labels, zoom, looks, this.state.faults.map(({ id }) => id)])
+    if (layoutKey !== this.#layoutKey) this.options.onLayout?.(this.layout, zoom)
     this.#layoutKey = layoutKey
     return drawStaticLayers(this.#layers, this.state, this.layout)
   }
 
   #drawPackets(): void {
-    this.packets = drawPackets(this.surface, this.#layers.packets, this.state, this.layout, this.isReducedMotion)
+    this.packets = placePackets(this.state, this.layout, this.isReducedMotion)
+    drawPackets(this.surface, this.#layers.packets, this.packets, this.layout.packetPx)
   }
+}
+
+/** Returns the factor by which a stage is enlarged, so that its text has the container's font size. */
+function measureZoom(container: HTMLElement): number {
+  const fitting = Math.min(container.clientWidth / SIZE_MIN.width, container.clientHeight / SIZE_MIN.height)
+  return Math.min(Number.parseFloat(getComputedStyle(container).fontSize) / STAGE_FONT_PX, Math.max(1, fitting))
+}
+
+/** Renders a cluster's scene into `container`. `scene` returns the current one, which a fallback to Canvas replaces. */
+export function startStage<Scene extends ClusterScene>(
+  container: HTMLElement,
+  options: Omit<RendererOptions, 'createScene'>,
+  createScene: (host: SceneHost) => Scene,
+): StageHandle & { scene(): Scene | null } {
+  let scene: Scene | null = null
+  const renderer = startRenderer(container, {
+    ...options,
+    measureZoom: () => measureZoom(container),
+    createScene: host => (scene = createScene(host)),
+  })
+  return { ...renderer, scene: () => scene, packetsAt: point => scene?.packetsAt(point) ?? [] }
 }

@@ -3,7 +3,7 @@ import type { NodePositions, Point } from './scene.ts'
 /** The space between a node and the end of a link. */
 const NODE_GAP_PX = 8
 
-/** The part of a link that lies between its two nodes. Lengths are in CSS pixels. */
+/** The part of a link that lies between its two nodes. */
 export interface LinkPath {
   length: number
   /** Returns the point at a distance from the start, and to the right of the direction of travel. */

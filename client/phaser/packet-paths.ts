@@ -9,5 +9,9 @@ export const packetPaths: Record<StagePacket['family'], string> = {
   client: 'M-.72-.46H.72V-.14A.14.14 0 0 0 .72.14V.46H-.72V.14A.14.14 0 0 0-.72-.14z',
 }
 
+/** Returns the SVG path of a row of dots within a packet of size 1. */
+export const variantPath = (dots: number): string =>
+  Array.from({ length: dots }, (_, index) => `M${(index - (dots - 1) / 2) * 0.38} -.16a.16 .16 0 1 0 .001 0z`).join('')
+
 /** The SVG path of the violation icon: a cracked disc, centred on the origin and 18 px high. */
 export const crackPath = 'M-1-9A9 9 0 0 0-4 8L-2 3L-5 0L0-4zM3-8.5A9 9 0 0 1 2 9L4 4L0 1L5-3z'

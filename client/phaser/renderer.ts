@@ -1,11 +1,11 @@
 // Starts Phaser for a scene, such as the cluster stage or a student's board, and keeps it running: it chooses the
-// renderer, follows the container's size, and lets the game loop sleep while the scene is still or hidden.
+// renderer, follows the container's size and the screen's pixel ratio, and lets the game loop sleep while the scene is still or hidden.
 
 import Phaser from 'phaser'
 import { hasHardwareWebGl } from './detect-webgl.ts'
 import type { Surface } from './layers/surface.ts'
 import { readPalette } from './palette.ts'
-import type { RendererName } from './scene.ts'
+import type { RendererName, Size } from './scene.ts'
 
 /** How often a scene is polled for changes. */
 const POLL_MS = 100
@@ -19,6 +19,8 @@ const BENCHMARK_MS = 3000
 const FRAMES_PER_SECOND_MIN = 24
 /** How long the browser gets to restore a lost WebGL context, as after sleep or a driver reset. */
 const RESTORE_WAIT_MS = 1500
+/** A canvas has more than two pixels per CSS pixel only while it stays within this many. */
+const CANVAS_PIXELS_MAX = 6_000_000
 
 /** Why a renderer should be replaced. */
 type RendererFailure = 'slow' | 'context-lost'
@@ -26,9 +28,10 @@ type RendererFailure = 'slow' | 'context-lost'
 /** `changed` asks for one frame, and `moving` for frames until the next poll. */
 export type PollResult = 'unchanged' | 'changed' | 'moving'
 /** What a scene needs to know about its canvas. */
-export type SceneHost = Pick<Surface, 'size' | 'pixelScale' | 'palette'>
+export type SceneHost = Viewport & Pick<Surface, 'palette'>
+type Viewport = Pick<Surface, 'size' | 'zoom' | 'pixelScale'>
 
-/** A scene that is measured in CSS pixels, and is asked regularly whether it needs the game loop. */
+/** A scene that is asked regularly whether it needs the game loop. */
 export abstract class PolledScene extends Phaser.Scene {
   protected readonly surface: Surface
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
@@ -52,6 +55,14 @@ export abstract class PolledScene extends Phaser.Scene {
     this.cameras.main.setOrigin(0).setZoom(this.surface.pixelScale)
   }
 
+  /** Adapts to another size or pixel ratio. */
+  setViewport(viewport: Viewport): void {
+    const isRescaled = viewport.pixelScale !== this.surface.pixelScale
+    Object.assign(this.surface, viewport)
+    this.cameras.main.setZoom(viewport.pixelScale)
+    if (isRescaled) this.invalidate()
+  }
+
   /** Brings the scene up to date. */
   abstract poll(): PollResult
   /** Discards what has been painted, so that the next poll paints it again. */
@@ -71,6 +82,8 @@ export interface RendererOptions {
   isTransparent?: boolean
   /** Returns whether something opaque lies over the whole scene, which is then not drawn. */
   isCovered?: (() => boolean) | undefined
+  /** Returns how many CSS pixels one px of the scene takes. Asked when the container is resized. Default: 1. */
+  measureZoom?: () => number
   /** The input devices to enable. Default: none. */
   input?: Phaser.Types.Core.InputConfig
   /** Called at the start, and again after a fallback to Canvas. */
@@ -80,7 +93,7 @@ export interface RendererOptions {
 /**
  * Renders a scene into `container` until destroyed. The renderer `auto` uses WebGL only if it is
  * hardware-accelerated, and falls back to Canvas if it is too slow. Any WebGL renderer falls back if its context is
- * lost for good. Sizes are in CSS pixels, and the container may be resized at any time.
+ * lost for good. The container may be resized at any time.
  */
 export function startRenderer(container: HTMLElement, options: RendererOptions): Renderer {
   const { renderer: requested = 'auto' } = options
@@ -95,6 +108,21 @@ export function startRenderer(container: HTMLElement, options: RendererOptions):
   return { redraw: () => game.redraw(), destroy: () => game.destroy(), rendererName: () => name }
 }
 
+/** Returns the screen's pixels per CSS pixel. Zooming the page, pinching it or moving it to another screen changes it. */
+const readPixelRatio = (): number => devicePixelRatio * Math.ceil((globalThis.visualViewport?.scale ?? 1) - 0.05)
+
+function measureViewport({ clientWidth, clientHeight }: HTMLElement, { measureZoom }: RendererOptions): Viewport {
+  const [width, height] = [Math.max(1, clientWidth), Math.max(1, clientHeight)]
+  const zoom = measureZoom?.() ?? 1
+  const ratio = Math.min(readPixelRatio() || 1, Math.max(2, Math.sqrt(CANVAS_PIXELS_MAX / (width * height))))
+  return { size: { width: width / zoom, height: height / zoom }, zoom, pixelScale: ratio * zoom }
+}
+
+const canvasSizeOf = ({ size, pixelScale }: Viewport): Size => ({
+  width: Math.round(size.width * pixelScale),
+  height: Math.round(size.height * pixelScale),
+})
+
 /**
  * Runs one Phaser game. Calls `onFailure` if the frame rate in the first seconds is too low, or if the WebGL context is
  * lost and not restored.
@@ -106,18 +134,19 @@ function startGame(
   onFailure: (reason: RendererFailure) => void,
 ): Omit<Renderer, 'rendererName'> {
   const palette = readPalette(container)
-  const pixelScale = Math.min(2, devicePixelRatio || 1)
-  const size = { width: Math.max(1, container.clientWidth), height: Math.max(1, container.clientHeight) }
+  let viewport = measureViewport(container, options)
+  let pixelRatio = readPixelRatio()
   const benchmark = { fromMs: 0, frames: 0 }
   let isDestroyed = false
   let hasStarted = false
-  const scene = options.createScene({ size, pixelScale, palette })
+  const scene = options.createScene({ ...viewport, palette })
 
   // Phaser's `tick` would skip a frame that follows another too closely.
   const drawFrame = (): void => game.loop.step(performance.now())
 
   const poll = (): void => {
     if (!hasStarted || isDestroyed) return
+    if (readPixelRatio() !== pixelRatio) return fitContainer()
     const isBenchmarking = renderer === 'webgl' && performance.now() - benchmark.fromMs < BENCHMARK_MS
     if (!isBenchmarking && (document.hidden || options.isCovered?.() === true)) return game.loop.sleep()
     const state = scene.poll()
@@ -127,6 +156,21 @@ function startGame(
       game.loop.sleep()
       if (state === 'changed' || wasRunning) drawFrame()
     }
+  }
+
+  const fitContainer = (): void => {
+    pixelRatio = readPixelRatio()
+    if (!hasStarted || isDestroyed || container.clientWidth === 0 || container.clientHeight === 0) return
+    const next = measureViewport(container, options)
+    if (JSON.stringify(next) === JSON.stringify(viewport)) return
+    viewport = next
+    const { width, height } = canvasSizeOf(viewport)
+    game.scale.resize(width, height)
+    // This also sets the canvas's CSS size, which `resize` omits at a zoom of 1.
+    game.scale.setZoom(viewport.zoom / viewport.pixelScale)
+    scene.setViewport(viewport)
+    poll()
+    drawFrame()
   }
 
   /** Redraws everything, even if the scene is unchanged. */
@@ -161,10 +205,9 @@ function startGame(
     fps: { limit: FRAMES_PER_SECOND_MAX, smoothStep: false },
     audio: { noAudio: true },
     ...(options.isTransparent === true ? { transparent: true } : { backgroundColor: palette.stage }),
-    width: size.width * pixelScale,
-    height: size.height * pixelScale,
+    ...canvasSizeOf(viewport),
     input: { keyboard: false, mouse: false, touch: false, gamepad: false, windowEvents: false, ...options.input },
-    scale: { mode: Phaser.Scale.NONE, zoom: 1 / pixelScale },
+    scale: { mode: Phaser.Scale.NONE, zoom: viewport.zoom / viewport.pixelScale },
     scene,
     callbacks: {
       postBoot() {
@@ -173,6 +216,7 @@ function startGame(
         poll()
         // Hit areas take no input before their first frame, and Phaser can draw one only after this callback.
         queueMicrotask(drawFrame)
+        queueMicrotask(fitContainer)
       },
     },
   })
@@ -182,14 +226,7 @@ function startGame(
   const benchmarkTimer = setTimeout(() => {
     if (!document.hidden && benchmark.frames / (BENCHMARK_MS / 1000) < FRAMES_PER_SECOND_MIN) onFailure('slow')
   }, BENCHMARK_MS + 500)
-  const resizeObserver = new ResizeObserver(() => {
-    const { clientWidth: width, clientHeight: height } = container
-    if (width === 0 || height === 0 || (width === size.width && height === size.height)) return
-    Object.assign(size, { width, height })
-    game.scale.resize(width * pixelScale, height * pixelScale)
-    poll()
-    drawFrame()
-  })
+  const resizeObserver = new ResizeObserver(fitContainer)
   resizeObserver.observe(container)
   // Repaint text that was drawn before the font loaded.
   document.fonts.ready.then(forceRedraw, () => undefined)

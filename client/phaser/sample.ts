@@ -1,6 +1,6 @@
 // A sample scene for the style guide and the preflight check.
 
-import type { StageNode, StagePacket, StageScene } from './scene.ts'
+import type { PacketKind, StageNode, StagePacket, StageScene } from './scene.ts'
 
 const node = (id: string, rest: Partial<StageNode>): StageNode => ({
   id,
@@ -14,13 +14,13 @@ const node = (id: string, rest: Partial<StageNode>): StageNode => ({
   labelLines: [],
   ...rest,
 })
+const heartbeat: PacketKind = { family: 'beat', label: 'heartbeat', hollow: false }
+const denial: PacketKind = { family: 'answer', label: 'vote denied', hollow: true }
 const packet = (from: string, to: string, departMs: number, arriveMs: number): StagePacket => ({
   key: from + to,
   from,
   to,
-  family: 'beat',
-  label: 'heartbeat',
-  hollow: false,
+  ...heartbeat,
   departMs,
   arriveMs,
   fate: 'delivered',
@@ -41,6 +41,7 @@ export function sampleScene(): StageScene {
   return {
     nowMs,
     nodes,
+    packetKinds: [heartbeat, denial],
     quorumSize: 3,
     faults: [
       {
@@ -67,7 +68,7 @@ export function sampleScene(): StageScene {
     ],
     packets: [
       packet('A', 'B', 0, 2500),
-      { ...packet('D', 'C', 400, 2800), family: 'answer', label: 'vote denied', hollow: true },
+      { ...packet('D', 'C', 400, 2800), ...denial },
       { ...packet('A', 'D', 100, 2700), fate: 'lost' },
     ],
   }

@@ -1,10 +1,17 @@
-/**
- * A node on the stage. Live play, the instructor view and the replay all describe the stage with these types, and the
- * image is a pure function of a `StageScene`.
- */
+// The instructor view, the projector view, the replay and the start page all describe the stage with these types, and
+// its picture is a pure function of a `StageScene`. Lengths are in the stage's own px, in which its text has the size
+// `STAGE_FONT_PX`. A stage with a larger font is enlarged as a whole.
+
+export const STAGE_FONT_PX = 14
+
 export interface Point {
   x: number
   y: number
+}
+
+export interface Size {
+  readonly width: number
+  readonly height: number
 }
 
 export interface StageNode {
@@ -27,15 +34,21 @@ export interface StageNode {
   slow?: boolean
 }
 
-export interface StagePacket {
-  key: string
-  from: string
-  to: string
+/** How a kind of message looks. */
+export interface PacketKind {
   family: 'beat' | 'ask' | 'answer' | 'order' | 'client'
   /** One or two words that say what the message is. */
   label: string
   /** A hollow packet is a rejection. */
   hollow: boolean
+  /** The number of dots that tell it from other kinds of the same shape. Default: none. */
+  variant?: number
+}
+
+export interface StagePacket extends PacketKind {
+  key: string
+  from: string
+  to: string
   /** Both times are on the scene's time axis. */
   departMs: number
   arriveMs: number
@@ -100,6 +113,8 @@ export interface StageScene {
   nowMs: number
   nodes: StageNode[]
   packets: StagePacket[]
+  /** The kinds of message that are in flight or just were, for the legend. */
+  packetKinds: readonly PacketKind[]
   partitions: StagePartition[]
   faults: readonly StageFault[]
   /** How many nodes a group needs to serve clients. Absent in a mission without quorums. */
@@ -117,8 +132,8 @@ export interface StageOptions {
   sparesProcessor?: boolean
   /** Returns the current scene. Called up to once per frame, so it must be cheap. */
   scene(): StageScene
-  /** Called when nodes have moved, or a fault has started or ended. */
-  onLayout?(positions: NodePositions): void
+  /** Called when nodes have moved or changed, or a fault has started or ended. `zoom` is CSS pixels per stage px. */
+  onLayout?(layout: SceneLayout, zoom: number): void
   renderer?: RendererName | 'auto'
 }
 
@@ -127,7 +142,7 @@ export interface StageControls {
   pickable: readonly StageTarget['kind'][]
   /** The target with the keyboard focus. */
   focused: StageTarget | null
-  /** Called with what was picked and where, in CSS pixels from the stage's top left corner. */
+  /** Called with what was picked and where. */
   onPick?: (target: StageTarget, point: Point) => void
   /** Called at the end of a drag. `sides` is null if the line separates no nodes. */
   onDrawPartition?: (sides: PartitionSides | null) => void
@@ -135,18 +150,50 @@ export interface StageControls {
   onPreviewPartition?: (sides: PartitionSides | null) => void
 }
 
-/** A node's centre and radius, in CSS pixels of the container. */
+/** A node's centre and radius. */
 export interface NodePosition extends Point {
   r: number
-  /** Where its label is. Default: below it. */
-  labelSide?: 'left' | 'right'
 }
 
 /** The position of each node, by its id. */
 export type NodePositions = Record<string, NodePosition>
 
+/** The room for a node's label. `x` and `y` give its top left corner, relative to the node's centre. */
+export interface LabelBox extends Point {
+  width: number
+  lines: number
+}
+
+/** A drawn partition line and the nodes that it separates. A one-way line blocks the first side's messages. */
+export interface PartitionLine extends Pick<StagePartition, 'sides' | 'oneWay' | 'progress'> {
+  partition: StagePartition
+  line: readonly [Point, Point]
+  isBetweenGroups: boolean
+}
+
+/** Two groups, from left to right, and the ends of the line between them, from top to bottom. */
+export interface Divide {
+  groups: PartitionSides
+  line: readonly [Point, Point]
+}
+
+export interface SceneLayout {
+  positions: NodePositions
+  /** By node id. */
+  labels: Record<string, LabelBox>
+  divide: Divide | null
+  /** Whether a strip under the groups is reserved for their captions. */
+  hasCaptions: boolean
+  partitionLines: readonly PartitionLine[]
+  packetPx: number
+}
+
 export interface StageHandle {
   destroy(): void
+  /** Draws a change at once, instead of at the next poll. */
+  redraw(): void
+  /** Returns the messages that are drawn at a point. */
+  packetsAt(point: Point): readonly StagePacket[]
   rendererName(): RendererName
   /** On an interactive stage, abandons a press or a drag. Returns whether there was one. */
   cancelGesture?(): boolean

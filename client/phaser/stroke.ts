@@ -1,4 +1,3 @@
-import { sidesOfLine } from './layout.ts'
 import type { NodePositions, PartitionSides, Point } from './scene.ts'
 
 /** A shorter stroke is treated as accidental. */
@@ -15,6 +14,16 @@ function isInside({ x, y }: Point, polygon: readonly Point[]): boolean {
     return a.y > y !== b.y > y && x < a.x + ((y - a.y) / (b.y - a.y)) * (b.x - a.x)
   })
   return crossings.length % 2 === 1
+}
+
+/** Splits the nodes by an infinite line through two points. Returns null if they are all on one side. */
+export function sidesOfLine(positions: NodePositions, from: Point, to: Point): PartitionSides | null {
+  const sides: PartitionSides = [[], []]
+  for (const [id, position] of Object.entries(positions)) {
+    const cross = (to.x - from.x) * (position.y - from.y) - (to.y - from.y) * (position.x - from.x)
+    sides[cross < 0 ? 0 : 1].push(id)
+  }
+  return sides[0].length > 0 && sides[1].length > 0 ? sides : null
 }
 
 /**

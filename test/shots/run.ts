@@ -7,6 +7,7 @@ const subjects = new Map<string, () => Promise<unknown>>([
   ['boards', () => import('./boards.ts')],
   ['puzzles', () => import('./puzzles.ts')],
   ['stories', () => import('./stories.ts')],
+  ['stages', () => import('./stages.ts')],
 ])
 
 // The subject parses the remaining arguments as its own.

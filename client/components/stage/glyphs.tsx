@@ -1,4 +1,4 @@
-import { packetPaths } from '../../phaser/packet-paths.ts'
+import { packetPaths, variantPath } from '../../phaser/packet-paths.ts'
 import { Icon, imageAriaProps } from '../icon.tsx'
 import type { StageNode, StagePacket } from '../../phaser/scene.ts'
 import { texts } from '#text/common'
@@ -10,6 +10,8 @@ export interface PacketGlyphProps {
   /** A value that the message carries, of one or two characters. */
   content?: string
   hollow?: boolean
+  /** As in `PacketKind`. */
+  variant?: number
   sizePx?: number
   label?: string
 }
@@ -19,7 +21,7 @@ export const packetTextColour = (family: PacketFamily, hollow: boolean): string 
   `var(--${hollow ? family : family === 'ask' ? 'on-ask' : family === 'client' ? 'stage' : 'on-packet'})`
 
 /** Draws a message. The shape shows its family, and a hollow shape a rejection. */
-export function PacketGlyph({ family, content, hollow = false, sizePx = 24, label }: PacketGlyphProps) {
+export function PacketGlyph({ family, content, hollow = false, variant = 0, sizePx = 24, label }: PacketGlyphProps) {
   const colour = `var(--${family})`
   return (
     <svg
@@ -35,6 +37,7 @@ export function PacketGlyph({ family, content, hollow = false, sizePx = 24, labe
         stroke={hollow ? colour : 'var(--packet-edge)'}
         stroke-width={hollow ? 0.11 : 0.06}
       />
+      {variant > 0 && <path d={variantPath(variant)} fill={hollow ? colour : 'var(--stage)'} />}
       <text
         x={family === 'answer' ? -0.06 : 0}
         y=".225"

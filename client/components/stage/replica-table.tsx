@@ -4,7 +4,7 @@ import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '#text/instructor-view'
 import { replicaColumns } from '../../model/cluster/replica-grid.ts'
-import { findGrouping } from '../../phaser/groups.ts'
+import { findComponents, findGroups } from '../../phaser/partitions.ts'
 import type { StagePartition } from '../../phaser/scene.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { ColumnHeadings } from '../tables.tsx'
@@ -29,10 +29,7 @@ export function ReplicaTable(props: Props) {
 
 /** Returns the nodes in the groups in which the stage draws them. */
 function groupNodes(nodes: readonly NodeId[], partitions: readonly StagePartition[]): (readonly NodeId[])[] {
-  const grouping = findGrouping(nodes, partitions, 1)
-  if (grouping === null) return [nodes]
-  const groups = grouping.groups.map(({ ids }) => ids)
-  return grouping.bridge === null ? groups : groups.toSpliced(1, 0, [grouping.bridge])
+  return findGroups(nodes, partitions) ?? findComponents(nodes, partitions)
 }
 
 function FittedTable({ mission, nodes, badges, partitions = [] }: Props) {

@@ -4,7 +4,7 @@ import { useRef, useState } from 'preact/hooks'
 import { texts } from '#text/common'
 import { texts as targetTexts } from '#text/stage-targets'
 import { readKey } from '../../model/read-key.ts'
-import type { GroupQuorum } from '../../phaser/groups.ts'
+import type { GroupQuorum } from '../../phaser/partitions.ts'
 import type { Point, StageNode, StageScene, StageTarget } from '../../phaser/scene.ts'
 import { indexAfterKey, listTargets, targetId } from '../../phaser/targets.ts'
 

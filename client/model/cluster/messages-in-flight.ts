@@ -2,14 +2,17 @@ import { COPIES_MAX } from '#shared/sim/model/limits.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, LatencyDistribution, SimMs } from '#shared/sim/model/types.ts'
-import type { StagePacket } from '../../phaser/scene.ts'
+import { ENDING_MS } from '../../phaser/packet-motion.ts'
+import type { PacketKind, StagePacket } from '../../phaser/scene.ts'
 import { packetAppearance } from '../packet-appearance.ts'
 
 /** Packets are indexed in buckets of this length, so that a lookup by time need not scan them all. */
 const BUCKET_MS = 1_000
 /** How long a packet is shown when it is dropped while waiting or on departure. */
 const DROP_ANIMATION_MS = 900
-/** The largest share of its link that a lost packet covers. A corrupted one is only discarded by its receiver. */
+/** How long a kind of message stays in the legend after its last flight, so that the legend does not flicker. */
+const LEGEND_MS = 10_000
+/** The share of its link that a packet covers if it is lost only at its receiver: that is down, or finds it corrupted. */
 const END_SHARE_MAX = 0.97
 
 /**
@@ -36,6 +39,8 @@ export interface PacketTracker {
   faultBegan(fact: FactOf<'fault-started' | 'fault-toggled'>): void
   /** Returns the packets in flight, and possibly a few that have arrived. The array is reused until they change. */
   at(nowMs: SimMs): StagePacket[]
+  /** Returns the kinds of message that are in flight or just were, in the order of their first use. */
+  kindsAt(nowMs: SimMs): PacketKind[]
   /** Counts the arrivals at `node` in (`sinceMs`, `nowMs`], which is the backlog of a paused node. */
   countArrived(node: string, sinceMs: SimMs, nowMs: SimMs): number
   /** Discards packets that arrived before this time. */
@@ -75,14 +80,23 @@ export function createPacketTracker(mission: Mission): PacketTracker {
   const waiting = new Set<StagePacket>()
   /** The stationary leg of an intercepted copy, keyed by the leg that follows it. */
   const holdLegs = new WeakMap<StagePacket, StagePacket>()
+  /** The kinds of message so far. Each gets the next free variant of its shape. */
+  const kinds: PacketKind[] = []
   const faultTimes = new Map<FactNo, SimMs>()
   let cachedResult: { bucket: StagePacket[]; waiting: number; packets: StagePacket[] } | null = null
   let waitingVersion = 0
   const lostMs = typicalLatencyMs(mission.setup.latency)
   let prunedMs = 0
 
+  const registerKind = (appearance: PacketKind): PacketKind => {
+    const alike = kinds.filter(({ family, hollow }) => family === appearance.family && hollow === appearance.hollow)
+    const known = alike.find(({ label }) => label === appearance.label)
+    const kind = known ?? { ...appearance, variant: alike.length }
+    if (known === undefined) kinds.push(kind)
+    return kind
+  }
   const addToBuckets = (packet: StagePacket): void => {
-    for (let at = bucketOf(packet.departMs); at <= bucketOf(packet.arriveMs); at++) {
+    for (let at = bucketOf(packet.departMs); at <= bucketOf(packet.arriveMs + ENDING_MS); at++) {
       const bucket = buckets.get(at)
       // Copy on write, because callers compare arrays by identity. Copying for every packet would be quadratic.
       if (bucket === undefined || sharedBuckets.has(bucket)) buckets.set(at, [...(bucket ?? NO_PACKETS), packet])
@@ -90,7 +104,7 @@ export function createPacketTracker(mission: Mission): PacketTracker {
     }
   }
   const removeFromBuckets = (packet: StagePacket): void => {
-    for (let at = bucketOf(packet.departMs); at <= bucketOf(packet.arriveMs); at++)
+    for (let at = bucketOf(packet.departMs); at <= bucketOf(packet.arriveMs + ENDING_MS); at++)
       buckets.set(
         at,
         (buckets.get(at) ?? NO_PACKETS).filter(item => item !== packet),
@@ -106,13 +120,13 @@ export function createPacketTracker(mission: Mission): PacketTracker {
     lastLegsBySend.get(before[0] ?? -1) ?? []
   /** Creates the next leg of the same copy, without the previous leg's state. */
   const nextLeg = (
-    { from, to, family, label, hollow, key }: StagePacket,
+    { from, to, family, label, hollow, variant = 0, key }: StagePacket,
     departMs: SimMs,
     arriveMs: SimMs,
     fate: StagePacket['fate'],
   ): StagePacket => {
     const [name = '', leg = '0'] = key.split('/')
-    return { key: `${name}/${Number(leg) + 1}`, from, to, family, label, hollow, departMs, arriveMs, fate }
+    return { key: `${name}/${Number(leg) + 1}`, from, to, family, label, hollow, variant, departMs, arriveMs, fate }
   }
 
   return {
@@ -122,7 +136,7 @@ export function createPacketTracker(mission: Mission): PacketTracker {
       const appearance = {
         from: fact.node,
         to: fact.to,
-        ...packetAppearance(spec, fact.body),
+        ...registerKind(packetAppearance(spec, fact.body)),
         departMs: fact.atMs,
       }
       const copies: StagePacket[] =
@@ -229,7 +243,7 @@ export function createPacketTracker(mission: Mission): PacketTracker {
         dropAt('near')
       } else {
         leg.fate = 'lost'
-        if (fact.reason === 'corrupted') leg.endFraction = END_SHARE_MAX
+        if (fact.reason === 'corrupted' || fact.reason === 'crashed') leg.endFraction = END_SHARE_MAX
         const faultMs = Math.max(...fact.because.map(cause => faultTimes.get(cause) ?? 0))
         if (faultMs > leg.departMs) leg.endFractionMin = Math.min(positionAt(leg, faultMs), END_SHARE_MAX)
       }
@@ -244,6 +258,13 @@ export function createPacketTracker(mission: Mission): PacketTracker {
       if (cachedResult?.bucket !== bucket || cachedResult.waiting !== waitingVersion)
         cachedResult = { bucket, waiting: waitingVersion, packets: [...waiting, ...bucket] }
       return cachedResult.packets
+    },
+    kindsAt(nowMs) {
+      const recent = [...waiting]
+      for (let at = bucketOf(nowMs - LEGEND_MS); at <= bucketOf(nowMs); at++) recent.push(...(buckets.get(at) ?? []))
+      return kinds.filter(({ label, hollow }) =>
+        recent.some(packet => packet.label === label && packet.hollow === hollow && packet.departMs <= nowMs),
+      )
     },
     countArrived(node, sinceMs, nowMs) {
       let count = 0

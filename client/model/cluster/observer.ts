@@ -2,7 +2,7 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import type { StageNode, StageScene } from '../../phaser/scene.ts'
+import type { PacketKind, StageNode, StageScene } from '../../phaser/scene.ts'
 import { texts } from '#text/instructor-view'
 import { trackClocks } from '#shared/analysis/clock-skew.ts'
 import { createFaultTracker } from './observed-faults.ts'
@@ -23,11 +23,6 @@ export interface SceneOptions {
   idleText?: (seat: number) => string | null
   /** Returns when the seat's student last acted, in simulated ms, or null for a bot. */
   lastActionMs?: (seat: number) => SimMs | null
-  /**
-   * Limits each node's label to one line, for a stage with little height. The line shows the node's problem if it has
-   * one, otherwise the student's name.
-   */
-  isCompact?: boolean
 }
 
 /**
@@ -97,6 +92,7 @@ export function createClusterObserver(
     badges: readonly NodeBadge[]
     options: SceneOptions
     nodes: StageNode[]
+    packetKinds: PacketKind[]
   } | null = null
 
   const applyFact = (fact: Fact): void => {
@@ -164,10 +160,8 @@ export function createClusterObserver(
       const badge = badges[seat] ?? EMPTY_BADGE
       const idle = change.power === 'ok' ? (options.idleText?.(seat) ?? null) : null
       const statusText = idle ?? describeNode(id, change, badge, nowMs)
-      const name = options.nameOf === undefined ? null : (options.nameOf(seat) ?? texts.stage.bot) || null
-      const lines = options.isCompact
-        ? [name === null || change.power !== 'ok' ? statusText : idle === null ? name : texts.stage.idle({ name })]
-        : [name ?? '', [statusText, options.note?.(seat, nowMs)].filter(Boolean).join(', ')]
+      const name = options.nameOf === undefined ? null : (options.nameOf(seat) ?? texts.stage.bot)
+      const lines = [name ?? '', [statusText, options.note?.(seat, nowMs)].filter(Boolean).join(', ')]
       const actedMs = options.lastActionMs?.(seat) ?? null
       return {
         id,
@@ -209,12 +203,20 @@ export function createClusterObserver(
         cached.badges !== badges ||
         cached.options !== options
       ) {
-        cached = { slot, version, badges, options, nodes: nodesAt(nowMs, badges, options) }
+        cached = {
+          slot,
+          version,
+          badges,
+          options,
+          nodes: nodesAt(nowMs, badges, options),
+          packetKinds: inFlight.kindsAt(nowMs),
+        }
       }
       return {
         nowMs,
         nodes: cached.nodes,
         packets: inFlight.at(nowMs),
+        packetKinds: cached.packetKinds,
         partitions: faultTracker.partitionsAt(nowMs, options.isPaused === true),
         faults: faultTracker.stageFaultsAt(nowMs),
         quorumSize: badges[0]?.quorumSize,

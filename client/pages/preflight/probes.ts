@@ -235,6 +235,7 @@ function faultFreeScene(): StageScene {
       labelLines: [common.stage.bot],
     })),
     faults: [],
+    packetKinds: [],
     partitions: [],
     packets: scene.packets
       .filter(({ fate }) => fate === 'delivered')

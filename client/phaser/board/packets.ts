@@ -2,15 +2,16 @@
 // node cannot know whether it arrives.
 
 import type Phaser from 'phaser'
+import { isolateDirection } from '#shared/i18n/direction.ts'
 import type { Board, BoardSize, Point } from '#shared/sim/model/view/board.ts'
 import { showSprite } from '../layers/surface.ts'
 import type { Surface } from '../layers/surface.ts'
-import { alphaAt, FADE_FRACTION, fractionAt } from '../packet-motion.ts'
-import { paintPacket, paintPacketLabel } from '../paint-packet.ts'
+import { progressOnBoard } from '../packet-motion.ts'
+import { paintPacket } from '../paint-packet.ts'
 import { colourNumber } from '../palette.ts'
+import type { Palette } from '../palette.ts'
 import type { StagePacket } from '../scene.ts'
 import { pointOnArc } from './motion.ts'
-import { labelSpritePx } from '../packet-labels.ts'
 
 /** Above every mark. */
 const DEPTH = 10_000
@@ -25,6 +26,26 @@ const LABELLED_PER_KIND_MAX = 12
 
 /** The opacity of a packet over a node, through which the node's letter stays readable. */
 const OVER_NODE_ALPHA = 0.15
+
+const LABEL_FONT_PX = 13
+/** An upper estimate of the average width of a character. */
+const CHARACTER_PX = 7
+
+/** Returns the side of a square texture that holds a label and its halo. */
+const labelSpritePx = (label: string): number => 2 * Math.ceil((label.length * CHARACTER_PX) / 2 + 10)
+
+/** Paints a packet's label centred on the origin, with a halo that keeps it legible over the board. */
+function paintPacketLabel(context: CanvasRenderingContext2D, label: string, palette: Palette): void {
+  const baselineY = LABEL_FONT_PX * 0.35
+  context.font = `500 ${LABEL_FONT_PX}px ${palette.font}`
+  context.textAlign = 'center'
+  context.lineJoin = 'round'
+  context.lineWidth = 5
+  context.strokeStyle = palette.stage
+  context.strokeText(label, 0, baselineY)
+  context.fillStyle = palette.ink
+  context.fillText(isolateDirection(label), 0, baselineY)
+}
 
 export interface PacketLayer {
   /** Draws the packets at a time on their own time axis. Returns how many are visible. */
@@ -88,12 +109,12 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
       }
       trails.clear()
       for (const packet of packets) {
-        const fraction = fractionAt(packet, nowMs, isReducedMotion, FADE_FRACTION)
-        if (fraction === null) continue
+        const progress = progressOnBoard(packet, nowMs, isReducedMotion)
+        if (progress === null) continue
+        const { fraction, alpha } = progress
         const from = marks.find(({ node }) => node === packet.from)?.at
         const to = marks.find(({ node }) => node === packet.to)?.at
         if (!from || !to || from === to) continue
-        const alpha = alphaAt(packet, nowMs, fraction, FADE_FRACTION)
         const angle = packet.family === 'answer' && to[0] < from[0] ? Math.PI : 0
         const { family, hollow, label } = packet
         const [x, y] = pointAt(from, to, fraction)

@@ -2,12 +2,12 @@
 // a message is dropped. They run in real time, and carry no information that the still picture lacks.
 
 import type Phaser from 'phaser'
-import type { DrawnPacket } from '../layers/packets.ts'
-import type { SceneLayout } from '../layers/scene-layout.ts'
 import type { Surface } from '../layers/surface.ts'
 import { linkPath } from '../link-path.ts'
+import { findPacket } from '../packet-layout.ts'
+import type { PlacedPacket } from '../packet-layout.ts'
 import { colourNumber } from '../palette.ts'
-import type { StageFault, StageTarget } from '../scene.ts'
+import type { SceneLayout, StageFault, StageTarget } from '../scene.ts'
 import { targetId } from '../targets.ts'
 
 const HIGHLIGHT_MS = 120
@@ -23,7 +23,7 @@ interface Frame {
   sceneKey: string | undefined
   layout: SceneLayout
   faults: readonly StageFault[]
-  packets: readonly DrawnPacket[]
+  packets: readonly PlacedPacket[]
   highlighted: StageTarget | null
   isReducedMotion: boolean
 }
@@ -66,10 +66,7 @@ export class Effects {
     for (const fault of faultsOnlyIn(frame, previous)) this.#flash(fault, palette.fault)
     for (const fault of faultsOnlyIn(previous, frame)) this.#flash(fault, palette.answer)
     for (const drawn of frame.packets)
-      if (
-        drawn.isDropped &&
-        previous.packets.some(({ packet, isDropped }) => packet.key === drawn.packet.key && !isDropped)
-      )
+      if (drawn.state === 'dropped' && findPacket(previous.packets, drawn.packets[0].key)?.state === 'moving')
         this.#burst(drawn, frame.layout.packetPx)
     return hasNewTarget
   }
@@ -78,7 +75,7 @@ export class Effects {
     const graphics = this.#highlight.clear().lineStyle(4, colourNumber(this.#surface.palette['accent-ink']))
     if (target?.kind === 'node') strokeScope(graphics, { nodes: [target.node], links: [] }, layout)
     if (target?.kind === 'link') strokeScope(graphics, { nodes: target.nodes, links: [target.nodes] }, layout)
-    const drawn = target?.kind === 'message' && packets.find(({ packet }) => packet.key === target.key)
+    const drawn = target?.kind === 'message' && findPacket(packets, target.key)
     if (drawn) graphics.strokeCircle(drawn.x, drawn.y, layout.packetPx * 0.9)
   }
 
@@ -96,7 +93,7 @@ export class Effects {
     })
   }
 
-  #burst({ x, y }: DrawnPacket, packetPx: number): void {
+  #burst({ x, y }: PlacedPacket, packetPx: number): void {
     const { phaserScene, palette } = this.#surface
     const ring = phaserScene.add.graphics({ x, y }).setDepth(6.5)
     ring.lineStyle(2, colourNumber(palette.fault)).strokeCircle(0, 0, packetPx / 2)

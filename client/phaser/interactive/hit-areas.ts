@@ -1,10 +1,9 @@
 // Decides what a pointer is on. Links cross, and messages travel along them, so their hit areas depend on each other.
 
-import { isLinkPartitioned } from '../groups.ts'
-import type { SceneLayout } from '../layers/scene-layout.ts'
+import { isLinkPartitioned } from '../partitions.ts'
 import { linkPath } from '../link-path.ts'
 import type { LinkPath } from '../link-path.ts'
-import type { NodePosition, Point } from '../scene.ts'
+import type { NodePosition, Point, SceneLayout } from '../scene.ts'
 import { distancePx } from '../stroke.ts'
 
 const NODE_REACH_PX_MIN = 18

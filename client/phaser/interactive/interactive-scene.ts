@@ -3,10 +3,10 @@
 
 import '#phaser-plugins'
 import type Phaser from 'phaser'
-import { ClusterScene } from '../cluster-scene.ts'
+import { ClusterScene, startStage } from '../cluster-scene.ts'
 import { strokePolyline } from '../layers/faults.ts'
+import { findPacket } from '../packet-layout.ts'
 import { colourNumber } from '../palette.ts'
-import { startRenderer } from '../renderer.ts'
 import type { PollResult, SceneHost } from '../renderer.ts'
 import type {
   PartitionSides,
@@ -92,7 +92,7 @@ class InteractiveScene extends ClusterScene {
   locate(target: StageTarget): Point | null {
     const { positions, packetPx } = this.layout
     if (target.kind === 'node') return positions[target.node] ?? null
-    if (target.kind === 'message') return this.packets.find(({ packet }) => packet.key === target.key) ?? null
+    if (target.kind === 'message') return findPacket(this.packets, target.key) ?? null
     const link = this.#findLink(target.nodes)
     const messages = this.packets.map(({ x, y }) => ({ x, y, r: packetPx }))
     return link ? clearestPointOf(link, this.#links, [...Object.values(positions), ...messages]) : null
@@ -231,19 +231,15 @@ class InteractiveScene extends ClusterScene {
 
 /** Renders scenes of a cluster into `container` until destroyed, and reports the user's input to `controls`. */
 export function mountStage(container: HTMLElement, options: StageOptions, controls: () => StageControls): StageHandle {
-  let scene: InteractiveScene | null = null
-  const renderer = startRenderer(container, {
-    ...options,
-    input: {
-      mouse: { preventDefaultDown: false, preventDefaultUp: false, preventDefaultWheel: false },
-      // Only drawing takes touches from the browser. Otherwise a swipe scrolls, and a tap arrives as a mouse click.
-      touch: controls().onDrawPartition !== undefined,
-    },
-    createScene: host => (scene = new InteractiveScene(host, options, controls)),
-  })
+  const input = {
+    mouse: { preventDefaultDown: false, preventDefaultUp: false, preventDefaultWheel: false },
+    // Only drawing takes touches from the browser. Otherwise a swipe scrolls, and a tap arrives as a mouse click.
+    touch: controls().onDrawPartition !== undefined,
+  }
+  const stage = startStage(container, { ...options, input }, host => new InteractiveScene(host, options, controls))
   return {
-    ...renderer,
-    locate: target => scene?.locate(target) ?? null,
-    cancelGesture: () => scene?.cancelGesture() ?? false,
+    ...stage,
+    locate: target => stage.scene()?.locate(target) ?? null,
+    cancelGesture: () => stage.scene()?.cancelGesture() ?? false,
   }
 }

@@ -2,14 +2,13 @@
 // have their own layer, and a node's own picture shows that it is down or slow.
 
 import type Phaser from 'phaser'
-import { isLinkPartitioned } from '../groups.ts'
+import { isLinkPartitioned } from '../partitions.ts'
 import { linkPath } from '../link-path.ts'
 import type { LinkPath } from '../link-path.ts'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
-import type { NodePosition, Point, StageFault, StageScene, FaultPreview, NodePositions } from '../scene.ts'
+import type { NodePosition, Point, SceneLayout, StageFault, StageScene, FaultPreview, NodePositions } from '../scene.ts'
 import { tracePolyline } from '../stroke.ts'
-import type { SceneLayout } from './scene-layout.ts'
 
 /** The distance between two marks on one link. */
 const LANE_PX = 9

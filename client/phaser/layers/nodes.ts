@@ -1,13 +1,14 @@
 import type Phaser from 'phaser'
-import type { StageNode, StageScene } from '../scene.ts'
+import type { SceneLayout, StageNode, StageScene } from '../scene.ts'
 import type { Palette } from '../palette.ts'
-import type { SceneLayout } from './scene-layout.ts'
 import { showSprite } from './surface.ts'
 import type { Surface } from './surface.ts'
 import { colourNumber } from '../palette.ts'
 
 /** How far a node's image extends from its centre, in radii. */
 const NODE_EXTENT_RADII = 2
+/** The badge of a small node is wider than the node. */
+const NODE_IMAGE_PX_MIN = 72
 
 /** Paints a node centred on the origin. Timer rings are animated, so they are drawn separately. */
 function paintNode(context: CanvasRenderingContext2D, node: StageNode, r: number, palette: Palette): void {
@@ -75,16 +76,18 @@ function paintNode(context: CanvasRenderingContext2D, node: StageNode, r: number
       context.closePath()
       context.fill()
     })
-  if (node.badge !== null && r >= 12) {
+  if (node.badge !== null) {
     const size = Math.max(12.2, r * 0.44)
     const width = size * (node.badge.length * 0.62 + 0.7)
     const height = size * 1.28
     context.fillStyle = palette.ground
     context.strokeStyle = palette.edge
     context.lineWidth = 1.2
-    context.fillRect(-width / 2, r * 1.02 - height / 2, width, height)
-    context.strokeRect(-width / 2, r * 1.02 - height / 2, width, height)
-    paintText(context, node.badge, r * 1.02, size, palette.ink, palette.mono)
+    // On a small node, the badge hangs lower, clear of the letter.
+    const y = Math.max(r * 1.02, r * 0.5 + height / 2)
+    context.fillRect(-width / 2, y - height / 2, width, height)
+    context.strokeRect(-width / 2, y - height / 2, width, height)
+    paintText(context, node.badge, y, size, palette.ink, palette.mono)
   }
   if (node.selected) {
     const q = r * 1.5
@@ -194,7 +197,7 @@ export function drawNodes(
     const image = showSprite(
       surface,
       images.get(id),
-      { key, sizePx: position.r * NODE_EXTENT_RADII * 2, depth: 5 },
+      { key, sizePx: Math.max(position.r * NODE_EXTENT_RADII * 2, NODE_IMAGE_PX_MIN), depth: 5 },
       context => paintNode(context, node, position.r, surface.palette),
     )
     images.set(id, image.setPosition(position.x, position.y))
@@ -208,7 +211,6 @@ export function drawRings(
   { nodes }: StageScene,
   { positions }: SceneLayout,
 ): void {
-  /** Draws a fraction of a circle, clockwise from the top. */
   rings.clear()
   for (const node of nodes) {
     const position = positions[node.id]

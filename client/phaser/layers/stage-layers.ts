@@ -1,21 +1,20 @@
 import type Phaser from 'phaser'
 import { paintFaultPreview, drawFaults } from './faults.ts'
-import type { StageScene, Point } from '../scene.ts'
+import type { Point, SceneLayout, StageScene } from '../scene.ts'
 import { tracePolyline } from '../stroke.ts'
 import { hideOverlay, showOverlay } from './surface.ts'
-import { isLinkPartitioned } from '../groups.ts'
+import { isLinkPartitioned } from '../partitions.ts'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
 import { linkPath } from '../link-path.ts'
 import { drawNodes, drawRings } from './nodes.ts'
 import type { NodeImages } from './nodes.ts'
 import type { PacketSprites } from './packets.ts'
-import type { SceneLayout } from './scene-layout.ts'
 import type { Surface } from './surface.ts'
 
 /**
- * The Phaser objects of a stage. Depths from the bottom: links 1, their faults 2, partitions 3, fault preview 4.5,
- * nodes 5, rings 5.2, faults at nodes 5.3, tails 5.5, packets 6, their labels 7.
+ * The Phaser objects of a stage. Depths from the bottom: links 1, their faults 2, partitions 3, tails 3.5,
+ * packets 4, fault preview 4.5, nodes 5, rings 5.2, faults at nodes 5.3.
  */
 export interface StageLayers {
   surface: Surface
@@ -35,7 +34,7 @@ export function createLayers(surface: Surface): StageLayers {
     links: graphics(1),
     nodes: new Map(),
     rings: graphics(5.2),
-    packets: { images: [], labels: [], tails: graphics(5.5), pose: { x: 0, y: 0, alpha: 1, angle: 0 } },
+    packets: { images: [], tails: graphics(3.5) },
     faults: { onLinks: graphics(2), atNodes: graphics(5.3) },
     cacheKey: '',
   }
@@ -88,12 +87,13 @@ function drawFaultPreview(surface: Surface, { faultPreview }: StageScene, { posi
     )
 }
 
-/** Discards all textures that contain text, so that the next draw repaints them. */
-export function clearTextTextures({ surface: { phaserScene }, nodes, packets }: StageLayers): void {
-  for (const image of [...nodes.values(), ...packets.images, ...packets.labels]) image.destroy()
+/** Discards all textures, so that the next draw repaints them. */
+export function clearTextures({ surface, nodes, packets }: StageLayers): void {
+  const { phaserScene, overlays } = surface
+  for (const key of overlays.keys()) hideOverlay(surface, key)
+  for (const image of [...nodes.values(), ...packets.images]) image.destroy()
   nodes.clear()
   packets.images.length = 0
-  packets.labels.length = 0
   for (const key of phaserScene.textures.getTextureKeys())
     if (/^(node|packet) /.test(key)) phaserScene.textures.remove(key)
 }
@@ -142,6 +142,9 @@ function drawPartitionLines(surface: Surface, { partitionLines }: SceneLayout): 
   }
 }
 
+/** A line across one link is shorter than this, and is drawn narrower. */
+const SHORT_LINE_PX = 50
+
 /** Paints a partition as two matching torn edges with a hatched gap, which widens with `progress`. */
 function paintPartitionLine(
   context: CanvasRenderingContext2D,
@@ -154,8 +157,8 @@ function paintPartitionLine(
   const length = Math.hypot(to.x - from.x, to.y - from.y)
   const ux = (to.x - from.x) / length
   const uy = (to.y - from.y) / length
-  const gap = 18 * Math.max(0.08, Math.min(1, progress))
-  const count = Math.round(length / 17)
+  const gap = (length < SHORT_LINE_PX ? 7 : 16) * Math.max(0.08, Math.min(1, progress))
+  const count = Math.max(2, Math.round(length / 17))
   const edge = (offset: number) =>
     Array.from({ length: count + 1 }, (_, index) => {
       // A deterministic irregular zigzag, so that the partition line looks the same each time.

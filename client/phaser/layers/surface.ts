@@ -1,12 +1,14 @@
 import type Phaser from 'phaser'
 import type { Palette } from '../palette.ts'
+import type { Size } from '../scene.ts'
 
-/** The drawing surface that all layers share. Lengths are in CSS pixels. */
+/** The drawing surface that all layers share. Lengths are in the scene's px. The renderer keeps it up to date. */
 export interface Surface {
   phaserScene: Phaser.Scene
-  /** Mutated when the container is resized. */
-  size: { readonly width: number; readonly height: number }
-  /** Canvas pixels per CSS pixel. */
+  size: Size
+  /** CSS pixels per px of the scene. */
+  zoom: number
+  /** Canvas pixels per px of the scene. */
   pixelScale: number
   palette: Palette
   /** Full-size images, by key. */
@@ -15,7 +17,7 @@ export interface Surface {
 
 type Paint = (context: CanvasRenderingContext2D) => void
 
-/** Adds a texture and paints it. Its size is in CSS pixels. */
+/** Adds a texture and paints it. Its size is in the scene's px. */
 export function makeTexture(
   { phaserScene, pixelScale }: Surface,
   key: string,

@@ -1,10 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { toStageFault } from '#client/model/cluster/stage-fault.ts'
-import { placeFaultLabels } from '#client/phaser/fault-label-layout.ts'
 import { clearestPointOf, computeLinkAreas, isOnLink, nodeReachPx } from '#client/phaser/interactive/hit-areas.ts'
 import { computeLinkMarks } from '#client/phaser/layers/faults.ts'
-import { layOutScene } from '#client/phaser/layers/scene-layout.ts'
-import { boxesOfNode, overlap } from '#client/phaser/packet-labels.ts'
+import { layOutScene } from '#client/phaser/layout.ts'
 import type { StageFault, StageNode, StagePacket, StagePartition } from '#client/phaser/scene.ts'
 import { distancePx } from '#client/phaser/stroke.ts'
 import { indexAfterKey, listTargets, targetId } from '#client/phaser/targets.ts'
@@ -42,7 +40,7 @@ function layOut(ids = IDS, isolated = 0, size = SIZE, oneWay = false) {
     progress: 1,
   }
   const partitions = isolated > 0 ? [partition] : []
-  return layOutScene({ nowMs: 0, nodes: nodesOf(ids), packets: [], faults: [], partitions }, size)
+  return layOutScene({ nodes: nodesOf(ids), partitions }, size)
 }
 
 describe('toStageFault', () => {
@@ -90,36 +88,6 @@ describe('the marks on links', () => {
       .flat()
       .map(({ link }) => link.join(''))
     expect(links).toEqual(['AB', 'CD', 'CE', 'DE', 'BD'])
-  })
-})
-
-describe('placeFaultLabels', () => {
-  const labelsOf = (...types: string[]) => types.map(type => ({ fault: fault(type), halfWidth: 100, halfHeight: 15 }))
-  function spaceOf(isolated: number, size = SIZE) {
-    const layout = layOut(IDS, isolated, size)
-    return {
-      ...layout,
-      ...size,
-      texts: Object.values(layout.positions).flatMap(position => boxesOfNode(position).slice(1)),
-    }
-  }
-  const five = labelsOf('loss', 'latency', 'crash', 'clock-drift', 'partition')
-
-  test.each([0, 1, 2])('keeps five labels off nodes, names and each other, with %i nodes isolated', isolated => {
-    const space = spaceOf(isolated)
-    const boxes = [...placeFaultLabels(five, space)!.values()]
-    const all = [...boxes, ...Object.values(space.positions).flatMap(boxesOfNode)]
-    expect(boxes.map(box => all.filter(other => other !== box && overlap(box, other)).length)).toEqual([0, 0, 0, 0, 0])
-  })
-
-  test('leaves the other labels in place when a fault is healed', () => {
-    const before = placeFaultLabels(five, spaceOf(0))!
-    before.delete('loss')
-    expect(placeFaultLabels(five.slice(1), spaceOf(0), before)).toEqual(before)
-  })
-
-  test('returns null if the labels do not fit', () => {
-    expect(placeFaultLabels(five, spaceOf(0, { width: 320, height: 180 }))).toBeNull()
   })
 })
 

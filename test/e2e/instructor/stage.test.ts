@@ -132,6 +132,31 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
       .toEqual([expect.stringContaining('C | A B D E')])
   })
 
+  test('follows the pixel ratio when the page is zoomed or moved to another screen', async () => {
+    const { page } = await openStage({ deviceScaleFactor: 1 })
+    const readRatio = () =>
+      page.locator('.stage canvas').evaluate((canvas: HTMLCanvasElement) => canvas.width / canvas.clientWidth)
+    const devTools = await page.context().newCDPSession(page)
+    for (const deviceScaleFactor of [3, 1.5, 1]) {
+      await devTools.send('Emulation.setDeviceMetricsOverride', {
+        ...page.viewportSize()!,
+        deviceScaleFactor,
+        mobile: false,
+      })
+      await expect.poll(readRatio).toBeCloseTo(deviceScaleFactor, 1)
+    }
+    await clickOnStage(page, { node: 'C' })
+    await menuOf(page, 'Node C').waitFor()
+  })
+
+  test('names the message under the pointer', async () => {
+    const { page, playUntilSent } = await openStage()
+    await playUntilSent()
+    const { x, y } = await locateOnStage(page, { message: 0 })
+    await page.mouse.move(x, y)
+    await page.locator('.stage-pointed', { hasText: /^Message from [A-E] to [A-E]: \w+/ }).waitFor()
+  })
+
   test('takes a tap and a swipe', async () => {
     const { page } = await openStage({ hasTouch: true })
     const { x, y } = await locateOnStage(page, { node: 'A' })
@@ -167,7 +192,7 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
     await focused.getByText('no longer in flight').waitFor()
   })
 
-  test('keeps five labels clear of names and each other, and lists them on a phone', async () => {
+  test('keeps five labels clear of names and each other, and heals a fault on a phone', async () => {
     const { page, inject } = await openStage()
     await inject('loss', { from: ['B'], to: ['D'], share: 100 })
     await inject('loss', { from: IDS, to: IDS, share: 30 })
@@ -188,10 +213,9 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
           .map(({ textContent }) => textContent)
       })
     await expect.poll(findCovering).toEqual([])
-    await page.locator('.fault-labels:not(.is-listed)').waitFor({ state: 'attached' })
     expect(await findAxeViolations(page)).toEqual([])
     await page.setViewportSize({ width: 320, height: 640 })
-    await page.locator('.is-listed').getByRole('button', { name: 'Heal: Crash: C' }).click()
+    await page.getByRole('button', { name: 'Heal: Crash: C' }).click()
     await expect.poll(() => page.locator('.fault-label').count()).toBe(4)
   })
 })

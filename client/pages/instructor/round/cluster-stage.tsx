@@ -40,7 +40,7 @@ import type { MenuAnchor } from './stage-menu.tsx'
 import { stepToNextEvent } from './time-controls.tsx'
 import { classTimeMs } from '../../../room/class-time.ts'
 
-/** Stage height below which only one line of text fits under a node. */
+/** Stage height below which the table of replicas has no room for its caption. */
 const SHORT_STAGE_PX = 360
 /** With more clusters, the stage may draw fewer frames, to leave CPU time for a server on the same laptop. */
 const SMOOTH_CLUSTERS_MAX = 20
@@ -79,9 +79,8 @@ export function ClusterStage(props: ClusterStageProps) {
       ...(botLabels && { nameOf: seat => botLabels.markOf(cluster.nodes[seat] ?? '') ?? '' }),
       selected: menu?.target.kind === 'node' ? menu.target.node : null,
       isPaused: lobby.paused,
-      isCompact: isShort,
     }),
-    [cluster, JSON.stringify([seats, idle]), menu, lobby.paused, isShort, botLabels],
+    [cluster, JSON.stringify([seats, idle]), menu, lobby.paused, botLabels],
   )
   /** One side of the partition that the dragged line would create if released now. */
   const [draggedSide, setDraggedSide] = useState<readonly string[] | null>(null)

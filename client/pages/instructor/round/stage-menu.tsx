@@ -153,7 +153,7 @@ function LinkItems({ nodes, onStart }: Pick<StageMenuProps, 'onStart'> & { nodes
 
 /** Places the menu beside the point, away from the middle of the cluster, and keeps it inside the window. */
 function positionMenu(menu: HTMLElement, { x, y }: Point): void {
-  const stage = menu.parentElement?.querySelector('.stage')?.getBoundingClientRect()
+  const stage = menu.parentElement?.querySelector('.stage-container')?.getBoundingClientRect()
   if (stage === undefined) return
   const { width, height } = menu.getBoundingClientRect()
   const left = x >= stage.width / 2 ? x + OFFSET_PX : x - OFFSET_PX - width

@@ -3,9 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import { describeFaultState } from '#client/model/cluster/fault-state.ts'
-import { endFractionOf, packetPoseAt, offsetInQueue } from '#client/phaser/packet-motion.ts'
-import { computePartitionLines } from '#client/phaser/groups.ts'
-import { layoutNodes } from '#client/phaser/layout.ts'
+import { layOutScene } from '#client/phaser/layout.ts'
 import { linkEffectOf } from '#shared/faults/effects.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -66,7 +64,7 @@ const lost = (
   n: number,
   atMs: number,
   sentFact: number,
-  reason: 'cut' | 'rate' | 'corrupted',
+  reason: 'cut' | 'rate' | 'corrupted' | 'crashed',
   because: number[] = [],
 ): Fact => ({
   n,
@@ -115,7 +113,28 @@ const packetPlaces = (facts: Fact[], ...times: number[]): string[] => {
 test('a message is not shown as lost before the fault that drops it has begun', () => {
   const partition = { ...started(1, 'partition', { side: ['A'] }, [['A', 'B']]), atMs: 1_800 }
   const observer = observe(sent(0, 1_000, [1_000]), partition, lost(2, 2_000, 0, 'cut', [1]))
-  expect(observer.sceneAt(1_500, [], {}).packets.map(packet => endFractionOf(packet, 0.4))).toEqual([0.8])
+  expect(observer.sceneAt(1_500, [], {}).packets.map(packet => packet.endFractionMin)).toEqual([0.8])
+})
+
+test('a message to a crashed node is lost at that node, and stays in the scene so that its end is seen', () => {
+  const observer = observe(sent(0, 1_000, [900]), lost(1, 1_900, 0, 'crashed'))
+  expect(observer.sceneAt(2_400, [], {}).packets).toMatchObject([{ fate: 'lost', endFraction: 0.97 }])
+})
+
+test('the legend names a kind of message from its first flight until ten seconds after its last', () => {
+  const observer = observe(sent(0, 1_500, [1_000]))
+  const labelsAt = (nowMs: number) => observer.sceneAt(nowMs, [], {}).packetKinds.map(({ label }) => label)
+  expect([1_200, 1_500, 12_000, 15_000].map(labelsAt)).toEqual([[], ['heartbeat'], ['heartbeat'], []])
+})
+
+test('kinds of message that have the same shape get different variants', () => {
+  const observer = createClusterObserver(ids, missions['paxos'] as Mission)
+  observer.add(['promise', 'accept', 'accepted'].map((kind, n) => ({ ...sent(n, 0, [500]), body: { kind } })))
+  expect(observer.sceneAt(100, [], {}).packetKinds).toMatchObject([
+    { family: 'answer', variant: 0 },
+    { family: 'order', variant: 0 },
+    { family: 'answer', variant: 1 },
+  ])
 })
 
 describe('held message', () => {
@@ -195,34 +214,6 @@ describe('held message', () => {
       observe(sent(0, 0, [900]), lost(1, 900, 0, reason)).sceneAt(100, [], {}).packets[0]
     expect(fateOf('corrupted')).toMatchObject({ fate: 'lost', endFraction: 0.97 })
     expect(fateOf('cut')?.endFraction).toBeUndefined()
-  })
-
-  const a = { x: 0, y: 0, r: 10 }
-  const b = { x: 240, y: 0, r: 10 }
-  const queueX = (heldAt: 'near' | 'far', position: number): number => {
-    const flight = { x: 0, y: 0, alpha: 0, angle: 0 }
-    const packet = {
-      key: 'k',
-      from: 'A',
-      to: 'B',
-      family: 'beat',
-      label: 'heartbeat',
-      hollow: false,
-      departMs: 0,
-      arriveMs: Infinity,
-      fate: 'kept',
-      heldAt,
-    } as const
-    expect(packetPoseAt(packet, 5_000, a, b, false, flight)).toMatchObject({ alpha: 1 })
-    offsetInQueue(packet, position, flight)
-    return flight.x
-  }
-  test('queues behind earlier packets, never past the middle of the link', () => {
-    expect(queueX('far', 0)).toBe(220)
-    expect(queueX('near', 0)).toBe(20)
-    expect(queueX('far', 1)).toBeLessThan(queueX('far', 0))
-    expect(queueX('near', 1)).toBeGreaterThan(queueX('near', 0))
-    expect(queueX('far', 40)).toBeGreaterThan(120)
   })
 })
 
@@ -321,7 +312,7 @@ describe('clock offsets', () => {
 })
 
 describe('partial partitions', () => {
-  const spots = layoutNodes({ nodes: ids.map(id => ({ id }) as never) }, 800, 500)
+  const size = { width: 800, height: 500 }
   const linksOf = (type: string, params: object): [string, string][] =>
     ids.flatMap(from =>
       ids
@@ -332,8 +323,9 @@ describe('partial partitions', () => {
     )
   test('a ring has one partition line in the middle of each blocked link and none elsewhere', () => {
     const links = linksOf('ring', {})
-    const { partitions } = observe(started(0, 'ring', {}, links)).sceneAt(1_000, [], {})
-    const pairs = computePartitionLines(partitions, spots, 800, 500).map(({ sides, line }) => ({
+    const scene = observe(started(0, 'ring', {}, links)).sceneAt(1_000, [], {})
+    const { positions: spots, partitionLines } = layOutScene(scene, size)
+    const pairs = partitionLines.map(({ sides, line }) => ({
       name: sides.flat().toSorted().join(''),
       line,
     }))
@@ -350,13 +342,11 @@ describe('partial partitions', () => {
       expect((from.y + to.y) / 2).toBeCloseTo((a.y + b.y) / 2, 3)
       expect(Math.hypot(to.x - from.x, to.y - from.y)).toBeLessThan(70)
     }
-    expect(new Set(partitions.map(({ faultId }) => faultId)).size).toBe(1)
+    expect(new Set(scene.partitions.map(({ faultId }) => faultId)).size).toBe(1)
   })
-  test('a bridge has one partition line between its sides', () => {
+  test('a bridge is one partition between its sides', () => {
     const params = { bridge: 'A', side: ['B', 'C'] }
     const { partitions } = observe(started(0, 'bridge', params, linksOf('bridge', params))).sceneAt(1_000, [], {})
-    expect(computePartitionLines(partitions, spots, 800, 500).map(({ sides }) => sides.join(' | '))).toEqual([
-      'B,C | D,E',
-    ])
+    expect(partitions.map(({ sides }) => sides.join(' | '))).toEqual(['B,C | D,E'])
   })
 })

@@ -199,10 +199,6 @@ describe('ClusterObserver', () => {
     partition.add([{ ...base, n: 0, kind: 'crashed', node: 'B', lostWrite: true }])
     expect(partition.nodesAt(2_000, badges, options)[1]).toMatchObject({ state: 'crashed', labelLines: ['lost power'] })
     expect(nodes[2]).toMatchObject({ shape: 'square', labelLines: ['bot', 'follows'] })
-    const short = observer
-      .sceneAt(3_500, badges, { ...labelOptions, isCompact: true })
-      .nodes.map(node => node.labelLines)
-    expect(short.slice(0, 3)).toEqual([['Student 0'], ['crashed, back in 6 s'], ['bot']])
   })
 })
 

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { computeGroupQuorums, computePartitionLines } from '#client/phaser/groups.ts'
-import { layoutNodes } from '#client/phaser/layout.ts'
-import { boxesOfNode, labelWidthPx, placePacketLabels } from '#client/phaser/packet-labels.ts'
+import { layOutScene } from '#client/phaser/layout.ts'
+import { computeGroupQuorums } from '#client/phaser/partitions.ts'
 import type { StageNode, StagePartition } from '#client/phaser/scene.ts'
 import { sidesOfStroke } from '#client/phaser/stroke.ts'
 
@@ -17,8 +16,7 @@ const partition = (first: string, second: string, more: Partial<StagePartition> 
 /** Lays out a cluster. `regions` lists the nodes between the partition lines, from left to right. */
 function arrange(partitions: StagePartition[], { ids = 'ABCDE', crashed = '', width = 790, height = 360 } = {}) {
   const nodes = [...ids].map(id => ({ id, state: crashed.includes(id) ? 'crashed' : 'ok' }) as StageNode)
-  const positions = layoutNodes({ nodes, partitions }, width, height)
-  const partitionLines = computePartitionLines(partitions, positions, width, height)
+  const { positions, partitionLines } = layOutScene({ nodes, partitions }, { width, height })
   const edges = [
     0,
     ...partitionLines.filter(partitionLine => partitionLine.isBetweenGroups).map(({ line }) => line[0].x),
@@ -34,7 +32,7 @@ function arrange(partitions: StagePartition[], { ids = 'ABCDE', crashed = '', wi
         .join(''),
     )
   const quorumsOf = (quorumSize?: number) =>
-    computeGroupQuorums({ nodes, partitions, quorumSize }, partitionLines, width).map(({ hasQuorum }) => hasQuorum)
+    computeGroupQuorums({ nodes, partitions, quorumSize }).map(({ hasQuorum }) => hasQuorum)
   return { positions, partitionLines, regions, quorumsOf }
 }
 
@@ -70,19 +68,12 @@ describe('a partitioned cluster', () => {
     expect(xAt(1)).toBeLessThan(xAt(0))
   })
 
-  test('stands in three groups if two partitions overlap', () => {
-    expect(arrange([partition('AB', 'CDE'), partition('E', 'ABCD')]).regions).toEqual(['E', 'AB', 'CD'])
-  })
-
-  test('gives each of two partitions its own line', () => {
-    const { partitionLines } = arrange([partition('AE', 'BCD'), partition('D', 'ABCE')])
-    expect(partitionLines.map(line => line.partition.faultId)).toEqual(['D', 'AE'])
-  })
-
-  test('keeps its places if there are more groups than fit, with a partition line on each blocked link', () => {
-    const { positions, partitionLines } = arrange([partition('A', 'BCDE'), partition('B', 'CDE'), partition('C', 'DE')])
-    expect(positions).toEqual(arrange([]).positions)
-    expect(partitionLines).toHaveLength(9)
+  test('stays on its ellipse in three groups, which stand together, with a short line on each blocked link', () => {
+    const { positions, partitionLines } = arrange([partition('AC', 'BDE'), partition('E', 'ABCD')])
+    const whole = arrange([]).positions
+    expect([...'ACBDE'].map(id => positions[id])).toEqual(Object.values(whole))
+    expect(new Set(partitionLines.map(({ sides }) => sides.flat().toSorted().join(''))).size).toBe(8)
+    expect(partitionLines.filter(({ isBetweenGroups }) => isBetweenGroups)).toEqual([])
   })
 
   test('remembers which side a one-way partition blocks', () => {
@@ -91,10 +82,10 @@ describe('a partitioned cluster', () => {
     expect(partitionLines).toMatchObject([{ oneWay: true, sides: [[...'ABC'], [...'DE']] }])
   })
 
-  test('has its bridge above the partition line', () => {
+  test('stays on its ellipse with a bridge, whose links have no line', () => {
     const { positions, partitionLines } = arrange([partition('AB', 'DE')])
-    const { x, y, r } = positions['C']!
-    expect(partitionLines.map(({ line: [top] }) => [top.x, top.y > y + r])).toEqual([[x, true]])
+    expect(positions).toEqual(arrange([]).positions)
+    expect(partitionLines.map(({ sides }) => sides.join(''))).toEqual(['AD', 'AE', 'BD', 'BE'])
   })
 
   test('can be partitioned again by a loop around a node that has moved', () => {
@@ -127,30 +118,5 @@ describe('the captions of groups', () => {
     ['a blocked link within a group', [split, partition('A', 'C')]],
   ])('are absent with %s', (_name, partitions) => {
     expect(arrange(partitions).quorumsOf(3)).toEqual([])
-  })
-})
-
-describe('the labels of packets', () => {
-  test('repeat a word at most twice, so that a rare message is still labelled', () => {
-    const packets = ['heartbeat', 'heartbeat', 'heartbeat', 'ack'].map((label, row) => ({ label, x: 0, y: 100 * row }))
-    expect(placePacketLabels(packets, 20, []).map(({ label }) => label)).toEqual(['heartbeat', 'heartbeat', 'ack'])
-  })
-
-  test('do not cover each other', () => {
-    const packets = Array.from({ length: 20 }, (_, n) => ({ label: `kind ${n}`, x: n, y: 0 }))
-    const placed = placePacketLabels(packets, 20, [])
-    expect(placed.length).toBeGreaterThan(1)
-    for (const [index, a] of placed.entries())
-      for (const b of placed.slice(index + 1))
-        expect(Math.abs(a.y - b.y) >= 16 || Math.abs(a.x - b.x) >= labelWidthPx(a.label)).toBe(true)
-  })
-
-  test('avoid a node', () => {
-    const [placed] = placePacketLabels(
-      [{ label: 'ack', x: 0, y: 40 }],
-      20,
-      boxesOfNode({ x: 0, y: 0, r: 25, labelSide: 'left' }),
-    )
-    expect(placed?.y).toBeGreaterThan(40)
   })
 })
