@@ -44,12 +44,11 @@ export function completeBotSetup(mission: MissionModel, setup: BotSetup): BotSet
 }
 
 /**
- * Returns the set-up after a change of belief. A misconception that needs a start position gets it. Otherwise the
- * position stays, so that the correct rules meet the same situation.
+ * Returns the set-up after a change of belief. A misconception that needs a start position gets it. The correct rules
+ * keep that position, so that they meet the same situation.
  */
 export function withBelief(mission: MissionModel, setup: BotSetup, rules: string | undefined): BotSetup {
-  const needed = mission.protocol.misconceptions[rules ?? '']?.position
-  return needed === undefined
-    ? { ...setup, rules, position: positionOf(mission, setup) }
-    : { ...setup, rules, position: needed, nodes: undefined }
+  if (rules === undefined) return { ...setup, rules, position: positionOf(mission, setup) }
+  const needsPosition = mission.protocol.misconceptions[rules]?.position !== undefined
+  return needsPosition ? { ...setup, rules, position: undefined, nodes: undefined } : { ...setup, rules }
 }

@@ -16,6 +16,7 @@ import { isMissing } from '../helpers/needs.ts'
 import { taskOf } from '../shared/lesson/homework/solved.ts'
 import { REPO_ROOT } from '../helpers/repo-root.ts'
 import { setUpApp, WAIT_MS } from './browser.ts'
+import { list, openReplayWith, quickFault } from './bots/steps.ts'
 import { runSetting } from './challenges/steps.ts'
 import { followTour, viewOf, waitForPlayback } from './demo/steps.ts'
 import { beginRound, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
@@ -376,7 +377,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       expect(newUrls).toEqual(expect.arrayContaining(oldUrls.filter(url => url.startsWith(`${origin}/b/`))))
     })
 
-    test('plays a mission, a puzzle, the demo class and a homework without its host', async () => {
+    test('plays a mission, a puzzle, a cluster of bots, the demo class and a homework without its host', async () => {
       const host = await startHost(
         express()
           .use('/some/path', express.static(join(folder, 'full')))
@@ -418,6 +419,16 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await chooseMenuItem(page, 'End the round')
       await waitForDebrief(page)
       await (await openReplay(page)).close()
+
+      await page.goto(`${site}?lang=en`)
+      await page.getByRole('link', { name: 'A cluster of bots' }).click()
+      await list(page, 'Mission').selectOption('paxos')
+      await page.reload()
+      await quickFault(page, 'Partition').click()
+      await page.locator('.fault-label', { hasText: 'Partition' }).waitFor()
+      const replay = await openReplayWith(page.getByRole('button', { name: 'End and open the replay' }))
+      await replay.getByText('Paxos, round 1').waitFor()
+      await replay.close()
 
       await page.goto(site)
       await page.getByRole('link', { name: 'Try the demo' }).click()

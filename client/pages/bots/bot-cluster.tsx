@@ -14,6 +14,7 @@ import { texts } from '#text/bots'
 import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { Button, Notice } from '../../components/index.ts'
 import { getMissionIfLoaded, missionIds } from '../../loader/missions.ts'
+import type { ObservedCluster } from '../../model/cluster/instructor-model.ts'
 import { enterFullScreen } from '../../navigation/full-screen.ts'
 import { openReplay } from '../../navigation/open-replay.ts'
 import { classTimeMs } from '../../room/class-time.ts'
@@ -150,10 +151,10 @@ export function RunColumns({ setup, onChange, ...run }: SetupChoice & RunProps) 
   const fields = chosenMission === null ? { mission, setup: status.setup } : { mission: chosenMission, setup }
   return (
     <>
+      <BotSetupFields {...fields} onChange={onChange} />
       <div class={isViewingNode ? 'frame-columns instructor-view is-node-view' : 'frame-columns instructor-view'}>
         <CentreColumn
           {...columnProps}
-          headline={<BotSetupFields {...fields} onChange={onChange} />}
           botLabels={{ status: <RunStatus {...run} />, markOf: node => describeMarks(run, node) || null }}
         />
         {!isViewingNode && <SideColumn {...columnProps} Panel={SafetyPanel} />}
@@ -210,26 +211,30 @@ function RunStatus({ session, lobby, cluster, status: { soleBeliever } }: RunPro
   )
 }
 
+/** A first leader needs about this long to hear from its followers, in simulated ms. A fault before that shows little. */
+const SETTLING_MS = 6_000
+
+function awaitsFirstLeader(cluster: ObservedCluster): boolean {
+  const hasSettled =
+    cluster.leaders().length > 0 && cluster.clock.at(classTimeMs()) >= cluster.leadersSinceMs + SETTLING_MS
+  return cluster.hasLeaderRole && !hasSettled
+}
+
 /** Returns the sentence that says what the run is, or what to do next. */
-export function chooseHint({ session, cluster, status }: RunProps): string {
+export function chooseHint({ session, lobby, cluster, status }: RunProps): string {
   const { hints } = texts
   const { protocol, scoring } = requireRound(session).mission
   const misconception = protocol.misconceptions[status.setup.rules ?? '']
   const metric = scoring.metrics[misconception?.missesObjective ?? '']
-  const isViolated = cluster.observer.violations.length > 0
-  if (misconception !== undefined && isViolated) return hints.cure
+  const awaitsFault = status.setup.faults === 'none' && cluster.observer.faults.length === 0
+  if (misconception !== undefined && cluster.observer.violations.length > 0) return hints.cure
   if (status.repeatedCount > 0) return hints.repeating({ count: status.repeatedCount })
-  if (
-    status.setup.faults === 'none' &&
-    cluster.hasLeaderRole &&
-    cluster.leadersSinceMs === 0 &&
-    cluster.leaders().length === 0
-  )
-    return hints.awaitLeader
-  if (misconception === undefined) return hints.choose
   if (metric !== undefined) return hints.objective({ metric: metric.title })
   if (status.isViolationMissing) return hints.noViolation({ count: SEEDS_TRIED })
-  return status.setup.faults === 'none' ? hints.inject : hints.watch
+  if (lobby.phase !== 'round') return hints.over
+  if (awaitsFault && awaitsFirstLeader(cluster)) return hints.awaitLeader
+  if (misconception === undefined) return hints.choose
+  return awaitsFault ? hints.inject : hints.watch
 }
 
 /** Returns the action that ends the run, unless it is over, and opens its replay. */

@@ -9,4 +9,6 @@ import { listenForKeys } from '../../keys/bindings.ts'
 import { BotsPage } from './bots-page.tsx'
 
 listenForKeys()
+// Phaser loads while the worker starts. The stage reports a failure.
+import('../../phaser/interactive/interactive-scene.ts').catch(() => undefined)
 mountPage(texts.pageTitle, <BotsPage />)

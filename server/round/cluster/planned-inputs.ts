@@ -66,6 +66,8 @@ export class PlannedInputs {
    */
   repeat(inputs: readonly Input[]): void {
     this.#repeated = inputs
+    // The steps of time 0 are due already.
+    this.#due = this.#due.filter(due => !inputs.some(input => stepOf(input) === stepOf(due)))
   }
 
   /** The inputs that `repeat` was given, and that are not due yet. */
@@ -88,8 +90,13 @@ export class PlannedInputs {
   evaluate(context: PlanContext): void {
     const [next, ...later] = this.#repeated
     this.#repeated = later
-    if (next !== undefined) this.#due.push(next)
-    else this.#due.push(...this.#plans.flatMap(plan => plan.poll({ ...context, manualIds: this.#manualIds })))
+    if (next === undefined) {
+      this.#due.push(...this.#plans.flatMap(plan => plan.poll({ ...context, manualIds: this.#manualIds })))
+      return
+    }
+    this.#due.push(next)
+    // After the last one, the plans are evaluated before it has been applied.
+    for (const plan of this.#plans) plan.markApplied(next)
   }
 
   /** Returns whether an input is due. */

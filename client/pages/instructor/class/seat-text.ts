@@ -1,3 +1,4 @@
+import type { IdleSeat } from '#shared/wire/messages.ts'
 import { texts } from '#text/instructor-view'
 import type { LobbySeat } from '../../../room/lobby-view.ts'
 
@@ -15,3 +16,7 @@ export function formatTables(seats: readonly LobbySeat[]): string {
   const tables = [...new Set(seats.flatMap(({ table }) => table?.number ?? []))].toSorted((a, b) => a - b)
   return tables.length === 0 ? '' : texts.clusters.tables({ count: tables.length, tables: tables.map(String) })
 }
+
+/** Describes what is waiting at an idle student's node, and for how long. */
+export const describeIdleSeat = ({ idleMs, messages, requests }: IdleSeat): string =>
+  texts.attention.idleFor({ idleMs, messages, requests })

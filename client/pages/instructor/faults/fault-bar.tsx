@@ -28,8 +28,7 @@ import {
   faults,
 } from './fault-commands.ts'
 import type { FaultRequest } from './fault-commands.ts'
-import { upcomingSteps } from './plan-draft.ts'
-import { describeCondition } from './timeline.tsx'
+import { describeCondition, upcomingSteps } from './plan-draft.ts'
 import { groupByFaultGroup, disallowedReason, formatFaultDuration } from '../../../model/faults/form.ts'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
@@ -84,7 +83,7 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
   subscribeToClusters(session)
   const count = lobby.clusters.length
   return (
-    <section class="fault-bar" aria-label={texts.head}>
+    <section class="fault-bar" aria-label={texts.head} inert={lobby.phase !== 'round'}>
       <div class="fault-bar-head">
         {count > 1 && (
           <SelectField

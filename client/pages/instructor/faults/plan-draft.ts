@@ -11,7 +11,7 @@ import {
   withoutStep,
 } from '../../../model/faults/plan-edit.ts'
 import type { PendingStep } from '../../../model/faults/plan-edit.ts'
-import type { PlannedFault } from '#shared/sim/model/plan.ts'
+import type { PlanCondition, PlannedFault } from '#shared/sim/model/plan.ts'
 import { texts } from '#text/instructor'
 import { targetOf } from './fault-commands.ts'
 import type { ClusterProps, InstructorSession } from '../state/session.ts'
@@ -108,4 +108,23 @@ export function undoPlanEdit(target: ClusterProps): void {
   undoStack.value = undoStack.value.filter(entry => entry !== last)
   selectedStep.value = null
   applyDraft(target, dropStartedOrPastSteps(last.upcoming, cluster.observer.faults, nowOf(cluster), last.atMs))
+}
+
+/** Describes the condition that a planned step waits for. */
+export function describeCondition(when: PlanCondition): string {
+  const { waits } = texts.plans
+  switch (when.kind) {
+    case 'leader':
+      return waits.leader({ ms: when.forMs })
+    case 'no-leader':
+      return waits.noLeader({ ms: when.forMs })
+    case 'holder-at-work':
+      return waits.holderAtWork
+    case 'after':
+      return waits.after({ ms: when.ms, fault: when.fault })
+    case 'reached':
+      return waits.reached({ milestone: when.milestone })
+    case 'violation':
+      return waits.violation({ invariant: when.invariant })
+  }
 }

@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks'
 import { faultLabel } from '#shared/describe/faults.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
-import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
+import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { Button, FaultChip } from '../../../components/index.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import type { BandEditControls, TimelineBand } from '../../../components/timeline/timeline.tsx'
@@ -15,7 +15,7 @@ import { describeTarget, targetOf } from './fault-commands.ts'
 import { downloadPlan } from './plans.ts'
 import { requireRound, subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps, InstructorSession } from '../state/session.ts'
-import { canUndo, upcomingSteps, moveStep, removeStep, undoPlanEdit } from './plan-draft.ts'
+import { canUndo, describeCondition, upcomingSteps, moveStep, removeStep, undoPlanEdit } from './plan-draft.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { texts as common } from '#text/common'
@@ -135,25 +135,6 @@ function startedFaultBands(cluster: ObservedCluster, nowMs: number, endMs: numbe
       kind: 'ran',
       icon: faultIcon(fault.type),
     }))
-}
-
-/** Describes the condition that a planned step waits for. */
-export function describeCondition(when: PlanCondition): string {
-  const { waits } = texts.plans
-  switch (when.kind) {
-    case 'leader':
-      return waits.leader({ ms: when.forMs })
-    case 'no-leader':
-      return waits.noLeader({ ms: when.forMs })
-    case 'holder-at-work':
-      return waits.holderAtWork
-    case 'after':
-      return waits.after({ ms: when.ms, fault: when.fault })
-    case 'reached':
-      return waits.reached({ milestone: when.milestone })
-    case 'violation':
-      return waits.violation({ invariant: when.invariant })
-  }
 }
 
 /** Returns the band of a step that has not started, labelled with its condition if it has one. */

@@ -33,6 +33,7 @@ import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { currentAdvice } from './poll/vote-state.tsx'
 import { chosenPlan, cueAfterJoining, startActivity } from '../lobby/activity.ts'
 import { updateSetup } from '../setup/round-setup.ts'
+import { withProjectorRestored } from '../state/projection.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
@@ -86,15 +87,6 @@ export function useNavigation({ session, lobby }: SessionProps): Navigation {
     challenge,
   }
 }
-
-/** Makes an action also end any blanking, so that the class sees its effect. */
-export const withProjectorRestored = ({ session, lobby }: SessionProps, { label, run }: NavAction): NavAction => ({
-  label,
-  run() {
-    run()
-    if (lobby.isProjectorBlank === true) void session.command({ kind: 'blank', on: false })
-  },
-})
 
 const commandAction = (session: InstructorSession, label: string, command: InstructorCommand): NavAction => ({
   label,

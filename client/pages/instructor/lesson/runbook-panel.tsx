@@ -7,7 +7,7 @@ import { currentCue, plannedCues, questionTimeMs, reachedCues } from '../../../m
 import type { PlayedFaults, Runbook } from '../../../model/faults/runbook.ts'
 import { texts } from '#text/lesson-controls'
 import { upcomingSteps } from '../faults/plan-draft.ts'
-import { describeCondition } from '../faults/timeline.tsx'
+import { describeCondition } from '../faults/plan-draft.ts'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { selectedCluster, subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'

@@ -51,7 +51,7 @@ export function useTool({ session, lobby }: SessionProps): Pick<ToolProps, 'tool
 
 interface CentreColumnProps extends ToolProps {
   /** Stands above the stage. */
-  headline: ComponentChildren
+  headline?: ComponentChildren
   /** Covers the stage while no tool is open. */
   cover?: ComponentChildren
   botLabels?: BotLabels

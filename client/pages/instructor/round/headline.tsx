@@ -4,7 +4,6 @@ import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { SPEEDS } from '#shared/wire/messages.ts'
-import type { IdleSeat } from '#shared/wire/messages.ts'
 import { sumBy } from '#shared/util/arithmetic.ts'
 import { Announcer } from '../../../components/announcer.tsx'
 import { findAttentionItems } from '../../../model/cluster/attention.ts'
@@ -48,10 +47,6 @@ export function currentAlerts({ session, lobby }: SessionProps): AttentionItem[]
         findStartPosition(mission, lobby.position),
       )
 }
-
-/** Describes what is waiting at an idle student's node, and for how long. */
-export const describeIdleSeat = ({ idleMs, messages, requests }: IdleSeat): string =>
-  texts.idleFor({ idleMs, messages, requests })
 
 /**
  * Shows the most urgent alert in large type, and one more beside its advice: that of the selected cluster, or else the

@@ -1,18 +1,14 @@
-import { useLayoutEffect, useRef } from 'preact/hooks'
 import { cueAt, cuePositionsFrom } from '#shared/lesson/plans/cues.ts'
 import { texts as all } from '#text/instructor-view'
 import { Button } from '../../../components/index.ts'
-import { guardedEffect } from '../../../boot/report-errors.ts'
 import { useKeyActions } from '../../../keys/bindings.ts'
-import { isOneScreenMode, toggleOneScreenMode } from '../frame/frame.tsx'
-import { withProjectorRestored } from '../lesson/navigation.ts'
 import type { NavAction } from '../lesson/navigation.ts'
 import {
   hasSecretRoles,
   isProjecting,
   projectionSource,
   toggleProjection,
-  useProjectionSource,
+  withProjectorRestored,
 } from '../state/projection.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 
@@ -50,36 +46,5 @@ function skipsScreens(session: InstructorSession): boolean {
   return (
     running !== null &&
     cuePositionsFrom(running, running.at, 1).some(position => cueAt(running.plan, position)?.kind === 'screens')
-  )
-}
-
-/** Offers a class's round for projection while it is mounted, in the instructor view and in one-screen mode. */
-export function RoundProjection({ session, lobby }: SessionProps) {
-  useProjectionSource({
-    session,
-    caption: { classCode: session.code, isClassRound: true },
-    onUnanswered() {
-      if (!isOneScreenMode.value) toggleOneScreenMode()
-    },
-  })
-  const { run } = projectAction({ session, lobby })
-  useKeyActions({ project: hasSecretRoles.value ? () => session.showNotice(texts.secretRoles) : run })
-  useRoundMark(session)
-  return null
-}
-
-/** Tells the server whether a cluster is projected. The mark is renewed if another page has removed it. */
-function useRoundMark(session: InstructorSession): void {
-  const last = useRef({ isOn: false, isMarked: false })
-  useLayoutEffect(
-    () =>
-      guardedEffect(() => {
-        const isOn = isProjecting.value
-        const isMarked = session.link.lobby.value?.projectorHidesFaults === false
-        const needsCommand = isOn !== last.current.isOn || (isOn && last.current.isMarked && !isMarked)
-        last.current = { isOn, isMarked }
-        if (needsCommand) void session.command({ kind: 'projector-faults', hidden: !isOn })
-      }),
-    [],
   )
 }

@@ -1,9 +1,11 @@
-import { useEffect, useRef } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { Button } from '../../../components/index.ts'
 import { playSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor-view'
 import { InstructorFrame } from '../frame/frame.tsx'
+import { AskButton } from '../lesson/poll/ask-button.tsx'
 import { isAdvanced } from '../state/advanced.ts'
 import { selectedCluster, selectionKeys } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
@@ -14,8 +16,11 @@ import { Headline } from './headline.tsx'
 import { RoundVote, useRoundPrompt } from './prompt.tsx'
 import { SafetyPanel } from './safety-panel.tsx'
 import { useKeyActions } from '../../../keys/bindings.ts'
-import { TimeControls } from './time-controls.tsx'
+import { RoundTime, SpeedMenu } from './time-controls.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
+
+/** How long End round waits for the second press. */
+const CONFIRM_MS = 10_000
 
 /** The instructor view during a round, whether running or paused. */
 export function RoundView({ session, lobby }: SessionProps) {
@@ -77,4 +82,33 @@ function useViolationSound(session: InstructorSession): void {
     if (total > previousTotal.current) playSound('glass')
     previousTotal.current = total
   }, [total])
+}
+
+/** The right side of the top bar during a round: its time, Ask, the speed and End round. */
+function TimeControls({ session, lobby }: SessionProps) {
+  return (
+    <>
+      <RoundTime session={session} lobby={lobby} />
+      <AskButton session={session} lobby={lobby} />
+      <SpeedMenu session={session} lobby={lobby} />
+      <EndRoundButton session={session} />
+    </>
+  )
+}
+
+function EndRoundButton({ session }: { session: InstructorSession }) {
+  const [isConfirming, setIsConfirming] = useState(false)
+  useEffect(() => {
+    if (!isConfirming) return
+    const timer = setTimeout(() => setIsConfirming(false), CONFIRM_MS)
+    return () => clearTimeout(timer)
+  }, [isConfirming])
+  return (
+    <Button
+      kind={isConfirming ? 'light' : 'quiet'}
+      onClick={() => (isConfirming ? void session.command({ kind: 'end' }) : setIsConfirming(true))}
+    >
+      {isConfirming ? texts.bar.confirmEnd : texts.bar.end}
+    </Button>
+  )
 }

@@ -1,4 +1,3 @@
-import { useEffect, useState } from 'preact/hooks'
 import { SPEEDS } from '#shared/wire/messages.ts'
 import { Button } from '../../../components/index.ts'
 import { formatNumber } from '../../../model/faults/form.ts'
@@ -6,15 +5,12 @@ import { texts as all } from '#text/instructor-view'
 import { Menu } from '../../../components/menu.tsx'
 import { RoundClock } from '../../../components/round-clock.tsx'
 import type { NavAction } from '../lesson/navigation.ts'
-import { AskButton } from '../lesson/poll/ask-button.tsx'
 import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { elapsedMsAt } from '../../../room/lobby-view.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.bar
-/** How long End round waits for the second press. */
-const CONFIRM_MS = 10_000
 
 /** Returns the action that pauses all clusters, or resumes them if they are paused. */
 export const pauseAction = ({ session, lobby }: SessionProps): NavAction => ({
@@ -30,18 +26,6 @@ export function stepToNextEvent(session: InstructorSession): void {
 /** Extends the round by one minute. */
 export function extendRound(session: InstructorSession): void {
   void session.command({ kind: 'extend' })
-}
-
-/** The right side of the top bar during a round: its time, Ask, the speed and End round. */
-export function TimeControls({ session, lobby }: SessionProps) {
-  return (
-    <>
-      <RoundTime session={session} lobby={lobby} />
-      <AskButton session={session} lobby={lobby} />
-      <SpeedMenu session={session} lobby={lobby} />
-      <EndRoundButton session={session} />
-    </>
-  )
 }
 
 export function SpeedMenu({ session, lobby }: SessionProps) {
@@ -72,22 +56,5 @@ export function RoundTime({ session, lobby }: SessionProps) {
     <span class="round-time mono" role="timer">
       <RoundClock elapsedMs={elapsedMs} durationMs={lobby.durationMs} />
     </span>
-  )
-}
-
-function EndRoundButton({ session }: { session: InstructorSession }) {
-  const [isConfirming, setIsConfirming] = useState(false)
-  useEffect(() => {
-    if (!isConfirming) return
-    const timer = setTimeout(() => setIsConfirming(false), CONFIRM_MS)
-    return () => clearTimeout(timer)
-  }, [isConfirming])
-  return (
-    <Button
-      kind={isConfirming ? 'light' : 'quiet'}
-      onClick={() => (isConfirming ? void session.command({ kind: 'end' }) : setIsConfirming(true))}
-    >
-      {isConfirming ? texts.confirmEnd : texts.end}
-    </Button>
   )
 }

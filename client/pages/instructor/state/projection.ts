@@ -105,3 +105,20 @@ export const hasOnlyOwnFaults = (session: InstructorSession): boolean =>
 /** Returns whether the instructor directs the round, from any page. Questions then wait under Ask. */
 export const isDirecting = ({ session, lobby }: SessionProps): boolean =>
   isProjecting.value || !lobby.projectorHidesFaults || hasOnlyOwnFaults(session)
+
+interface LabelledAction {
+  label: string
+  run: () => void
+}
+
+/** Makes an action also end any blanking, so that the class sees its effect. */
+export const withProjectorRestored = (
+  { session, lobby }: SessionProps,
+  { label, run }: LabelledAction,
+): LabelledAction => ({
+  label,
+  run() {
+    run()
+    if (lobby.isProjectorBlank === true) void session.command({ kind: 'blank', on: false })
+  },
+})

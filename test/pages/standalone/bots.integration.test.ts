@@ -1,0 +1,74 @@
+// What needs a real pointer, real focus or a canvas is in test/e2e/bots.
+import { describe, expect, test } from 'vitest'
+import { texts } from '#text/bots'
+import { setUpSite } from '../harness/site.ts'
+import type { Tab } from '../harness/tab.ts'
+
+async function readChoices(tab: Tab): Promise<string[]> {
+  await tab.find('.bots-fields')
+  return tab.all<HTMLSelectElement>('.bots-fields select').map(({ value }) => value)
+}
+
+describe('the page of a cluster of bots', () => {
+  const site = setUpSite()
+
+  test("opens a topic's mission from the course", async () => {
+    const tab = await site.visit('/course#lease')
+    await tab.click('link', texts.title)
+    expect(await readChoices(tab)).toEqual(['lease', '', 'mission', '5'])
+  })
+
+  test('holds its set-up in its address', async () => {
+    const tab = await site.visit('/bots#mission=election')
+    await tab.select(texts.nodes, '3')
+    await tab.select(texts.faults, texts.faultSources.none, '.bots-fields')
+    expect(await readChoices(await site.visit(tab.url.href))).toEqual(['election', '', 'none', '3'])
+  })
+
+  test("keeps a misconception's start position for the correct rules", async () => {
+    const tab = await site.visit('/bots#mission=replicated-log&rules=counts-old-terms')
+    await tab.select(texts.belief, texts.correctRules)
+    expect(tab.url.hash).toContain('position=figure-8')
+  })
+
+  test.each([
+    ['mission=chess', texts.invalid.mission({ value: 'chess' })],
+    ['mission=paxos&rules=constructor', texts.invalid.rules({ value: 'constructor' })],
+    ['faults=all', texts.invalid.faults({ value: 'all' })],
+    ['nodes=many', texts.invalid.nodes({ value: 'many' })],
+    ['nodes=40', texts.invalid.nodes({ value: '40' })],
+    ['position=figure-8&nodes=3', texts.invalid.nodes({ value: '3' })],
+    ['position=<b>', texts.invalid.position({ value: '<b>' })],
+  ])('says what is wrong with #%s, and offers a way on', async (fragment, error) => {
+    const tab = await site.visit(`/bots#${fragment}`)
+    await tab.find('[role=alert] p', error)
+    await tab.click('button', texts.invalid.useDefaults)
+    await tab.find('.safety-panel')
+  })
+
+  test('marks the only believer and the traitor', async () => {
+    const tab = await site.visit('/bots#mission=byzantine&rules=obeys-the-commander&faults=none')
+    await tab.find('.stage', texts.secretRole({ role: 'traitor' }))
+    await tab.find('.stage', texts.believer)
+  })
+
+  test('says so if a misconception shows no violation in its trial runs', async () => {
+    const tab = await site.visit('/bots#mission=exactly-once&rules=list-in-memory')
+    await tab.waitForText(texts.hints.noViolation({ count: 10 }))
+  })
+
+  test('offers the replay as the next step once the time has run out', async () => {
+    const tab = await site.visit('/bots#mission=paxos&position=two-gates&faults=none')
+    await tab.find('.safety-panel')
+    await tab.advance(125_000, 500)
+    await tab.find('.frame-next', texts.openReplay)
+  })
+
+  test('adds no class to those that the browser remembers', async () => {
+    const tab = await site.visit('/bots')
+    await tab.find('.safety-panel')
+    await tab.goto('/')
+    await tab.find('.join-others')
+    expect(tab.all('a[href*="/instructor#"]')).toEqual([])
+  })
+})
