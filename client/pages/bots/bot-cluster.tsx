@@ -234,7 +234,7 @@ export function chooseHint({ session, lobby, cluster, status }: RunProps): strin
   if (lobby.phase !== 'round') return hints.over
   if (awaitsFault && awaitsFirstLeader(cluster)) return hints.awaitLeader
   if (misconception === undefined) return hints.choose
-  return awaitsFault ? hints.inject : hints.watch
+  return awaitsFault ? hints.inject : hints.watch({ isSlow: lobby.speed <= 1 })
 }
 
 /** Returns the action that ends the run, unless it is over, and opens its replay. */
@@ -270,8 +270,10 @@ function BottomBar(run: RunProps) {
       <p class="frame-prompt" role="status">
         {chooseHint(run)}
       </p>
-      <NextEventButton {...run} />
-      <NextButton action={isOver ? replay : pauseAction(run)} />
+      <div class="bots-pace">
+        <NextEventButton {...run} />
+        <NextButton action={isOver ? replay : pauseAction(run)} />
+      </div>
     </div>
   )
 }
