@@ -18,7 +18,7 @@ export interface ReplicaCell {
 
 export interface ReplicaColumn {
   title: string
-  /** By seat. Null if the node lacks the item. */
+  /** By seat. Null if the node's log lacks the item. */
   cells: (ReplicaCell | null)[]
 }
 
@@ -50,7 +50,7 @@ function keyColumns(badges: readonly NodeBadge[], showsValues: boolean): Replica
     title,
     cells: badges.map(({ replicas }) => {
       const replica = replicas?.find(([key]) => key === title)
-      if (replica === undefined) return null
+      if (replica === undefined) return { text: '–', mark: null }
       const [, value, version] = replica
       const isStale = all.some(([key, , other]) => key === title && compareVersions(other, version) > 0)
       return { text: showsValues ? `${value} v${version[0]}` : `v${version[0]}`, mark: isStale ? null : 'newest' }

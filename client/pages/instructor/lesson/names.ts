@@ -2,6 +2,7 @@
 // items to show or run, such as a card, a worksheet or a round.
 
 import { roundMinutesOf } from '#shared/classroom/round-length.ts'
+import { botSetupOf } from '#shared/classroom/lesson/plan.ts'
 import type { CuePosition, ResolvedCue, RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
@@ -123,7 +124,8 @@ export function builtInGuidance(plan: LessonPlan, position: CuePosition): Guidan
   const byMission: { readonly [missionId: string]: { readonly [Id in ScriptId]?: string } } = scriptTexts.missions
   const ofCard =
     id === 'card' && cue?.kind === 'card' && isConceptCardId(cue.card) ? scriptTexts.cards[cue.card] : undefined
-  return { students, talkingPoints: ofCard ?? byMission[plan.mission.missionId]?.[id] ?? general }
+  const { missionId } = cue?.kind === 'demo' ? botSetupOf(cue, plan.mission.missionId) : plan.mission
+  return { students, talkingPoints: ofCard ?? byMission[missionId]?.[id] ?? general }
 }
 
 /**

@@ -5,15 +5,14 @@ import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 
 const BLANK: NodeBadge = { fill: 'empty', isLeader: false, label: '', summary: null }
 
-/** Returns a line per column. A star marks a filled cell, and a dash an empty one. */
+/** Returns a line per column. A star marks a filled cell. */
 const format = (missionId: string, badges: Partial<NodeBadge>[], widthEm: number): string[] =>
   replicaColumns(
     missions[missionId]!,
     badges.map(badge => ({ ...BLANK, ...badge })),
     widthEm,
   ).map(
-    ({ title, cells }) =>
-      `${title}: ${cells.map(cell => (cell ? cell.text + (cell.mark ? '*' : '') : '-')).join(', ')}`,
+    ({ title, cells }) => `${title}: ${cells.map(cell => (cell ? cell.text + (cell.mark ? '*' : '') : '')).join(', ')}`,
   )
 
 describe('replicaColumns', () => {
@@ -29,11 +28,11 @@ describe('replicaColumns', () => {
   ]
 
   test('fills only the newest version of each key, also if two have the same counter', () => {
-    expect(format('quorum-store', store, 24)).toEqual(['x: 102 v2, 301 v2*, 101 v1', 'y: 201 v1*, -, -'])
+    expect(format('quorum-store', store, 24)).toEqual(['x: 102 v2, 301 v2*, 101 v1', 'y: 201 v1*, –, –'])
   })
 
   test('drops the values before it drops a key', () => {
-    expect(format('quorum-store', store, 6)).toEqual(['x: v2, v2*, v1', 'y: v1*, -, -'])
+    expect(format('quorum-store', store, 6)).toEqual(['x: v2, v2*, v1', 'y: v1*, –, –'])
   })
 
   test('drops the oldest entries of a log that does not fit', () => {
