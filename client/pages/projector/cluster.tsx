@@ -64,6 +64,7 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
   const { observer, sceneOf } = useMemo(() => observe(mission, setup), [setup])
   const scene = sceneOf(read())
   const { title, classCode, isClassRound } = state.caption
+  const [violation] = state.safety.violations
   const faults = scene.faults.toSorted((a, b) => Number(a.mark === 'none') - Number(b.mark === 'none'))
   return (
     <Screen
@@ -78,7 +79,8 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
       footer={
         <>
           <p>
-            <b role="status">{state.speed === 0 && texts.paused}</b> {describeLatestFault(observer, setup, state)}
+            <b role="status">{state.speed === 0 && texts.paused}</b> {violation && explainViolation(mission, violation)}{' '}
+            {describeLatestFault(observer, setup, state)}
           </p>
           {classCode !== null && (
             <p>
@@ -89,7 +91,7 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
       }
     >
       <Stage theme="light" label={texts.label} scene={() => sceneOf(read())} revision={state} />
-      <div class="projector-cluster-side">
+      <div class="projector-cluster-side" style={{ '--nodes': setup.nodes.length }}>
         <ReplicaTable mission={mission} nodes={setup.nodes} badges={state.badges} partitions={scene.partitions} />
         <Safety mission={mission} {...state.safety} />
       </div>
@@ -126,16 +128,24 @@ function observe(mission: Mission, { nodes, clockOffsetsMs }: ClusterSetup) {
   return { observer, sceneOf }
 }
 
-/** Says when the latest fault ran, and what happened during it. */
+/** Explains a violation by its fact or, in a class round, by the invariant's rule. */
+function explainViolation(mission: Mission, { invariant, values }: SafetyStatus['violations'][number]): string {
+  if (values !== undefined) return describeViolation({ invariant, values }, mission)
+  return texts.rule({ statement: mission.scoring.invariants[invariant]?.statement ?? '' })
+}
+
+/** Says when the latest fault ran and, unless a violation takes the room, what happened during it. */
 function describeLatestFault(observer: ClusterObserver, { nodes }: ClusterSetup, state: ClusterState): string {
   const fault = observer.faults.find(({ fact }) => fact === state.latestFault?.start)
   if (fault === undefined || state.latestFault === null) return ''
   const { counts } = state.latestFault
   const { label } = toStageFault(fault, nodes)
   const { startedMs, endedMs } = fault
+  const period = endedMs === null ? texts.since({ label, startedMs }) : texts.ended({ label, startedMs, endedMs })
+  if (state.safety.violations.length > 0) return period
   const withoutRequests = { ...counts, requests: { open: 0, answered: 0, served: 0 } }
   return [
-    endedMs === null ? texts.since({ label, startedMs }) : texts.ended({ label, startedMs, endedMs }),
+    period,
     describeFaultEffect(withoutRequests, { exposed: 0, actsOnNodes: fault.nodes.length > 0 }).counts,
     counts.requests.open > 0 && texts.served(counts.requests),
   ]
@@ -143,7 +153,7 @@ function describeLatestFault(observer: ClusterObserver, { nodes }: ClusterSetup,
     .join(' ')
 }
 
-/** Gives the verdict, and explains the first of the violations: by its fact if it has one, or else by its rule. */
+/** Gives the verdict, and names the first violated invariant, or else counts those that held. */
 function Safety({ mission, verdict, heldCount, untestedCount, violations }: SafetyStatus & { mission: Mission }) {
   const [first] = violations
   return (
@@ -154,12 +164,7 @@ function Safety({ mission, verdict, heldCount, untestedCount, violations }: Safe
       {first === undefined ? (
         <p>{texts.counts({ heldCount, untestedCount })}</p>
       ) : (
-        <p>
-          <b>{texts.violated({ invariant: invariantName(mission, first.invariant), more: violations.length - 1 })}</b>{' '}
-          {first.values === undefined
-            ? texts.rule({ statement: mission.scoring.invariants[first.invariant]?.statement ?? '' })
-            : describeViolation({ invariant: first.invariant, values: first.values }, mission)}
-        </p>
+        <p>{texts.violated({ invariant: invariantName(mission, first.invariant), more: violations.length - 1 })}</p>
       )}
     </section>
   )

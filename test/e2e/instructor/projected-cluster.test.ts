@@ -102,7 +102,8 @@ describe.skipIf(isMissing('headless'))('a projected cluster', () => {
     await expectOk(instructor.command({ kind: 'pause' }))
 
     const { name, statement } = electionText.invariants['quorum-to-lead']
-    await projector.locator('.projector-safety.is-violated', { hasText: name }).getByText(statement).waitFor()
+    await projector.locator('.projector-safety.is-violated', { hasText: name }).waitFor()
+    await projector.locator('.projector-cluster > footer').getByText(statement).waitFor()
     await view.locator('.live-incident', { hasText: 'Node A' }).waitFor()
     await waitForStage(projector)
     const names = new RegExp(`Student \\d|${instructor.lobby.clusters[0]!.name}`)
@@ -112,7 +113,7 @@ describe.skipIf(isMissing('headless'))('a projected cluster', () => {
     expect(await view.locator('#app').textContent()).toMatch(blame)
     expect(await projector.locator('#app').innerHTML()).not.toMatch(names)
     expect(await projector.locator('#app').textContent()).not.toMatch(blame)
-    expect(await projector.locator('.projector-safety').innerText()).not.toMatch(/node [A-E]\b/i)
+    expect(await projector.locator('#app').textContent()).not.toMatch(/node [A-E]\b/i)
     const heard = await projector.evaluate(() => JSON.stringify(Reflect.get(window, 'heard')))
     expect(heard).toContain('"sent"')
     expect(heard).not.toMatch(names)

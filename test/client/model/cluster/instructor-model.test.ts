@@ -3,6 +3,7 @@ import { createTargetContext, dependsOnLeader } from '#shared/chaos/selectors.ts
 import { createClusterClock, EXTRAPOLATION_MS_MAX } from '#client/model/cluster/cluster-clock.ts'
 import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
+import { safetyStatusOf } from '#client/model/cluster/projected-cluster.ts'
 import { formatInvariantStatus } from '#client/model/cluster/format-metric.ts'
 import {
   allowedDurations,
@@ -90,6 +91,24 @@ describe('InstructorModel', () => {
     expect(pieces.clusters[0]?.p99Ms()).toBe(whole.clusters[0]?.p99Ms())
     expect(pieces.clusters[0]?.invariantStatuses(300_000)).toEqual(whole.clusters[0]?.invariantStatuses(300_000))
     expect(pieces.clusters[0]?.missionMetrics(300_000)).toEqual(whole.clusters[0]?.missionMetrics(300_000))
+  })
+
+  test('gives a late projector view every fault and crash, although it has discarded the old messages', () => {
+    const round = simulate(1)
+    const last = round.at(-1)!
+    const later = Array.from({ length: 5_000 }, (_, index) => ({ ...last, n: last.n + 1 + index }))
+    const facts = openModel([...round, ...later]).clusters[0]!.factsFrom(0)
+    const isFault = ({ kind }: Fact): boolean => kind.startsWith('fault-') || kind === 'crashed'
+    expect(round.filter(isFault)).not.toEqual([])
+    expect(facts.filter(isFault)).toEqual(round.filter(isFault))
+    expect(facts.filter(({ kind }) => kind === 'sent')).toEqual([])
+  })
+
+  test('tells the projector "safe" whether or not an answer was risky or students were away', () => {
+    const model = openModel()
+    const safety = { causes: 0, violations: 0, isExercised: true, isLucky: true, isUnattended: true } as const
+    model.applyResult({ cluster: 0, result: { ...INITIAL_RESULT, safety } })
+    expect(safetyStatusOf(model.clusters[0]!, 0, { classCode: null, isClassRound: true }).verdict).toBe('safe')
   })
 
   test('tells a crash of the leader from one that found no leader', () => {
