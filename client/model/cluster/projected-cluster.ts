@@ -33,8 +33,8 @@ export interface SafetyStatus {
   verdict: Verdict
   heldCount: number
   untestedCount: number
-  /** The first violation of each invariant. Safety comes before liveness, and then the newest. */
-  violations: readonly (Pick<FactOf<'violated'>, 'invariant'> & Partial<Pick<FactOf<'violated'>, 'values'>>)[]
+  /** One for each violated invariant: safety before liveness, and then the newest. A class round has no `fact`. */
+  violations: readonly { invariant: string; fact?: FactOf<'violated'> }[]
 }
 
 export interface ClusterState {
@@ -80,7 +80,7 @@ export function safetyStatusOf(cluster: ObservedCluster, nowMs: SimMs, { isClass
     verdict: verdictOf({ safety }),
     heldCount: states.filter(state => state === 'kept').length,
     untestedCount: states.filter(state => state === 'untried' || state === 'due').length,
-    violations: violations.map(({ invariant, values }) => (isClassRound ? { invariant } : { invariant, values })),
+    violations: violations.map(fact => ({ invariant: fact.invariant, ...(!isClassRound && { fact }) })),
   }
 }
 

@@ -129,8 +129,8 @@ function observe(mission: Mission, { nodes, clockOffsetsMs }: ClusterSetup) {
 }
 
 /** Explains a violation by its fact or, in a class round, by the invariant's rule. */
-function explainViolation(mission: Mission, { invariant, values }: SafetyStatus['violations'][number]): string {
-  if (values !== undefined) return describeViolation({ invariant, values }, mission)
+function explainViolation(mission: Mission, { invariant, fact }: SafetyStatus['violations'][number]): string {
+  if (fact !== undefined) return texts.at({ atMs: fact.atMs, sentence: describeViolation(fact, mission) })
   return texts.rule({ statement: mission.scoring.invariants[invariant]?.statement ?? '' })
 }
 
@@ -142,7 +142,8 @@ function describeLatestFault(observer: ClusterObserver, { nodes }: ClusterSetup,
   const { label } = toStageFault(fault, nodes)
   const { startedMs, endedMs } = fault
   const period = endedMs === null ? texts.since({ label, startedMs }) : texts.ended({ label, startedMs, endedMs })
-  if (state.safety.violations.length > 0) return period
+  // The heading names a running fault. Beside a violation, it would read as its cause.
+  if (state.safety.violations.length > 0) return endedMs === null ? '' : texts.latest({ period })
   const withoutRequests = { ...counts, requests: { open: 0, answered: 0, served: 0 } }
   return [
     period,

@@ -82,7 +82,7 @@ describe.skipIf(isMissing('headless'))('a projected cluster', () => {
     ] as const) {
       await expectLayoutFits(projector, [{ width, height }])
       const label = projector.locator('.stage-label > *').first()
-      expect(await label.evaluate(element => getComputedStyle(element).fontSize)).toBe(fontSize)
+      await expect.poll(() => label.evaluate(element => getComputedStyle(element).fontSize)).toBe(fontSize)
     }
     expect(await findAxeViolations(projector)).toEqual([])
   })

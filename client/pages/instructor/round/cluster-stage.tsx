@@ -106,7 +106,7 @@ export function ClusterStage(props: ClusterStageProps) {
             {texts.bar.step}
           </Button>
         ) : (
-          <p class="stage-hint">
+          <p class={draggedSide === null ? 'stage-hint' : 'stage-hint is-dragging'}>
             {draggedSide === null ? texts.stage.hint : texts.cut.release({ side: draggedSide, where })}
           </p>
         )}
