@@ -43,7 +43,7 @@ type Circle = Point & { r: number }
 
 /** Returns the area of a node with its ring, flag and badges. */
 function boxOfNode({ x, y, r }: NodePosition): Box {
-  const halfWidth = Math.max(22, r * 1.25 + 2)
+  const halfWidth = Math.max(22, r + 9, r * 1.25 + 4)
   return {
     left: x - halfWidth,
     right: x + halfWidth,

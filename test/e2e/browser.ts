@@ -136,15 +136,15 @@ export async function expectLayoutFits(
   }
 }
 
-/** Draws a partition on the instructor view's stage: a slightly slanted line left of the centre. */
+/** Draws a partition on the instructor view's stage: a slanted line, which separates A and E from five nodes. */
 export async function drawPartition(page: Page): Promise<void> {
   await waitForStage(page)
   const stage = await page.locator('.stage-container').boundingBox()
   if (stage === null) throw new Error('no stage')
-  await page.mouse.move(stage.x + stage.width * 0.44, stage.y + 20)
+  await page.mouse.move(stage.x + stage.width * 0.3, stage.y + 20)
   await page.mouse.down()
-  await page.mouse.move(stage.x + stage.width * 0.42, stage.y + stage.height / 2, { steps: 4 })
-  await page.mouse.move(stage.x + stage.width * 0.4, stage.y + stage.height - 20, { steps: 4 })
+  await page.mouse.move(stage.x + stage.width * 0.44, stage.y + stage.height / 2, { steps: 4 })
+  await page.mouse.move(stage.x + stage.width * 0.58, stage.y + stage.height - 20, { steps: 4 })
   await page.mouse.up()
 }
 

@@ -1,4 +1,4 @@
-// The script of the page that `stages.ts` opens. Its exports become the global `stagePage`.
+// The script of the page that `openStagePage` opens. Its exports become the global `stagePage`.
 
 import '#client/style/index.css'
 import { render } from 'preact'

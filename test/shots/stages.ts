@@ -6,13 +6,8 @@ import { fail } from '#shared/sim/model/assert.ts'
 import { sampleMissionScene } from '../client/phaser/sample-scenes.ts'
 import { inLanguage } from '../helpers/in-language.ts'
 import { missionsIn } from '../shared/missions/spanish-missions.ts'
-import { openBundledPage } from './open-story-page.ts'
+import { openStagePage, showStages } from './open-stage-page.ts'
 import { PICTURE_OPTIONS, drawPictures } from './pictures.ts'
-import type * as StagePage from './stage-page.tsx'
-
-declare global {
-  const stagePage: typeof StagePage
-}
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -26,7 +21,7 @@ const theme = projector ? 'light' : 'dark'
 const missions = missionsIn[language]
 
 await drawPictures(folder, { width: 3 * width + 16, height }, async (page, shoot) => {
-  await openBundledPage(page, 'stage-page.tsx', 'stagePage', language, theme)
+  await openStagePage(page, language, theme)
   for (const id of ids === 'all' ? Object.keys(missions) : ids.split(',')) {
     const mission = missions[id] ?? fail(`there is no mission ${id}`)
     const scenes = [false, true].flatMap(isPartitioned =>
@@ -36,14 +31,7 @@ await drawPictures(folder, { width: 3 * width + 16, height }, async (page, shoot
         return projector ? { ...scene, quorumSize: undefined } : scene
       }),
     )
-    await page.evaluate(sheet => stagePage.show(sheet), {
-      scenes,
-      width,
-      height,
-      fontPx: projector ? 28 : 14,
-      theme,
-    } as const)
-    await page.waitForFunction(() => document.querySelector('.stage[aria-busy="true"]') === null)
+    await showStages(page, { scenes, width, height, fontPx: projector ? 28 : 14, theme })
     await page.waitForTimeout(300)
     await shoot(id)
   }

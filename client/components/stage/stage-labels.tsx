@@ -44,7 +44,7 @@ export function StageLabels({ scene, quorums, layout, zoom }: StageLabelsProps) 
         )
       })}
       {hasCaptions && divide && quorums.length === 2 && (
-        <footer style={{ height: toEm(CAPTION_PX), gridTemplateColumns: `${toEm(divide.line[0].x)} 1fr` }}>
+        <footer style={{ height: toEm(CAPTION_PX), gridTemplateColumns: `max(10em, ${toEm(divide.line[0].x)}) 1fr` }}>
           {quorums.map(({ ids, hasQuorum }) => (
             <p class="stage-caption">{texts.stage[hasQuorum ? 'quorum' : 'noQuorum']({ count: ids.length })}</p>
           ))}

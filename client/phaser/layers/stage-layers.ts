@@ -14,7 +14,7 @@ import type { Surface } from './surface.ts'
 
 /**
  * The Phaser objects of a stage. Depths from the bottom: links 1, their faults 2, partitions 3, tails 3.5,
- * packets 4, fault preview 4.5, nodes 5, rings 5.2, faults at nodes 5.3.
+ * packets 4, fault preview 4.5, rings 4.8, nodes 5, faults at nodes 5.3.
  */
 export interface StageLayers {
   surface: Surface
@@ -33,7 +33,7 @@ export function createLayers(surface: Surface): StageLayers {
     surface,
     links: graphics(1),
     nodes: new Map(),
-    rings: graphics(5.2),
+    rings: graphics(4.8),
     packets: { images: [], tails: graphics(3.5) },
     faults: { onLinks: graphics(2), atNodes: graphics(5.3) },
     cacheKey: '',

@@ -54,7 +54,7 @@ const distanceToSegment = (box: Box, a: Point, b: Point) =>
   )
 
 describe('layOutScene', () => {
-  test('puts no label on another, a node, a track, a partition line or a caption, or outside the stage', () => {
+  test('puts no label on another, a node, a track, a partition line or a caption, or outside the stage', async () => {
     const property = fc.property(anyStage, ({ scene, size }) => {
       const layout = layOutScene(scene, size)
       const boxes = boxesOf(layout)
@@ -72,10 +72,10 @@ describe('layOutScene', () => {
       )
       expect(covering).toEqual([])
     })
-    fc.assert(property, { seed: 119, numRuns: 150 })
+    await fc.assert(property, { seed: 119, numRuns: 150 })
   })
 
-  test('keeps the nodes on the stage and apart', () => {
+  test('keeps the nodes on the stage and apart', async () => {
     const property = fc.property(anyStage, ({ scene, size }) => {
       const nodes = Object.values(layOutScene(scene, size).positions)
       for (const [index, a] of nodes.entries()) {
@@ -83,7 +83,7 @@ describe('layOutScene', () => {
         for (const b of nodes.slice(index + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * a.r)
       }
     })
-    fc.assert(property, { seed: 119, numRuns: 150 })
+    await fc.assert(property, { seed: 119, numRuns: 150 })
   })
 
   test.each([

@@ -67,12 +67,12 @@ describe.skipIf(isMissing('chromium'))('the mouse in the instructor view', () =>
     const box = await page.locator('.stage-container').boundingBox()
     if (box === null) throw new Error('no stage')
     // Capture only the nodes on the left, away from the line.
-    const clip = { x: box.x, y: box.y + 10, width: box.width * 0.4, height: box.height * 0.8 }
+    const clip = { x: box.x, y: box.y + 10, width: box.width * 0.36, height: box.height * 0.8 }
     const left = (): Promise<PNG> => screenshotAfterFrames(page, () => page.screenshot({ clip }))
     expect(highlightPixels(await left())).toBe(0)
-    await page.mouse.move(box.x + box.width * 0.42, box.y + 60)
+    await page.mouse.move(box.x + box.width * 0.42, box.y + box.height * 0.4)
     await page.mouse.down()
-    await page.mouse.move(box.x + box.width * 0.42, box.y + box.height * 0.6, { steps: 4 })
+    await page.mouse.move(box.x + box.width * 0.54, box.y + box.height * 0.8, { steps: 4 })
     await page.getByText('Release to partition A and E from the rest in Heron.').waitFor()
     await expect
       .poll(async () => highlightPixels(await left()), { message: 'whom it would part is marked' })

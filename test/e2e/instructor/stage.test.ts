@@ -122,14 +122,14 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
       await page.mouse.down()
       await page.mouse.move(x + offsetPx, 760, { steps: 3 })
     }
-    await dragBeside('A', 50)
+    await dragBeside('C', -50)
     await page.keyboard.press('Escape')
     await page.mouse.up()
-    await dragBeside('C', -50)
+    await dragBeside('A', 50)
     await page.mouse.up()
     await expect
       .poll(() => page.locator('.fault-label').allTextContents())
-      .toEqual([expect.stringContaining('C | A B D E')])
+      .toEqual([expect.stringContaining('A | B C D E')])
   })
 
   test('follows the pixel ratio when the page is zoomed or moved to another screen', async () => {
