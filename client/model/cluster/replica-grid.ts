@@ -10,7 +10,7 @@ const CHARACTER_EM = 0.62
 const CELL_FRAME_EM = 0.55
 const COLUMN_EM_MIN = 1.5
 
-export interface ReplicaCell {
+interface ReplicaCell {
   text: string
   /** `final` is the node's own belief. `newest` compares it with the other nodes. */
   mark: 'final' | 'newest' | null

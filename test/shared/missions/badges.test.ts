@@ -56,7 +56,7 @@ describe('the badges of Retries', () => {
 test('the badge of TrueTime shows a write in commit wait, and then as the newest version', () => {
   const { texts } = sampleBadges('truetime')
   const waiting = texts.findIndex(text => text.includes('commit wait'))
-  const [, write] = /^±\d+ s \| commit wait, (. = \d+ at \d+)$/.exec(texts[waiting]!)!
+  const [, write] = /^±\d+ s \| commit wait, (.\s=\s\d+ at \d+)$/.exec(texts[waiting]!)!
   expect(texts.findIndex(text => text.endsWith(`| ${write}`))).toBeGreaterThan(waiting)
 })
 
