@@ -8,8 +8,8 @@ import type { GroupQuorum } from '../../phaser/partitions.ts'
 import { STAGE_FONT_PX } from '../../phaser/scene.ts'
 import type { LabelBox, NodePosition, SceneLayout, StageNode, StageScene } from '../../phaser/scene.ts'
 
-/** A clause of up to this many characters is not broken. */
-const CLAUSE_LENGTH_MAX = 11
+/** An upper estimate of a character's average width. A clause that fits into one line by it is not broken. */
+const CHARACTER_PX = 7
 /** A label that lies this far to one side of its node's centre is aligned towards it. */
 const ALIGN_SLOP_PX = 12
 
@@ -93,7 +93,7 @@ function NodeLabel({ node, box }: { node: StageNode; box: LabelBox }) {
           ?.split(/(?<=[,:]) /)
           .flatMap((clause, index) => [
             index > 0 && ' ',
-            <span class={clause.length <= CLAUSE_LENGTH_MAX ? 'is-whole' : undefined}>{clause}</span>,
+            <span class={clause.length * CHARACTER_PX <= width ? 'is-whole' : undefined}>{clause}</span>,
           ])}
       </span>
     </div>

@@ -52,7 +52,9 @@ function paintPlaced(
   packetPx: number,
   palette: Palette,
 ): void {
-  const sizePx = count > 1 ? packetPx * 1.2 : packetPx
+  // Heartbeats and gossip are frequent, and would drown the other messages.
+  const isRoutine = packet.family === 'beat' && state !== 'dropped'
+  const sizePx = packetPx * (count > 1 ? 1.2 : isRoutine ? 0.75 : 1)
   context.beginPath()
   context.arc(0, 0, sizePx * (state === 'held' ? 0.9 : 0.7), 0, Math.PI * 2)
   context.fillStyle = palette.fault
