@@ -2,7 +2,7 @@ import type { PortMessageToClient, PortMessageToServer } from '#shared/wire/demo
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { Dial } from './join-room.ts'
 
-/** Creates a function that joins a class in a Web Worker. `join` sends the request, and returns the port to the class. */
+/** Creates a function that joins a class in a Web Worker. `join` sends the request, and returns its port. */
 export const createPortDialer =
   (join: (options: JoinOptions) => MessagePort | Promise<MessagePort>): Dial =>
   async (_code, options, events) => {

@@ -44,7 +44,7 @@ export function createBotRecord(setup: BotSetup, seed: Seed, clusterName: string
   return {
     ...record,
     phase: 'briefing',
-    // A stage's clients are scripted for its plans, and can miss other faults: Raft's never read at a partitioned leader.
+    // A stage's clients are written for its plans, and miss other faults: Raft's never read at a partitioned leader.
     setup: {
       ...record.setup,
       stage: setup.faults === 'mission' ? 'guided' : undefined,

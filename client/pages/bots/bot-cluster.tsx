@@ -211,7 +211,7 @@ function RunStatus({ session, lobby, cluster, status: { soleBeliever } }: RunPro
   )
 }
 
-/** A first leader needs about this long to hear from its followers, in simulated ms. A fault before that shows little. */
+/** A first leader needs about this much simulated time to hear from its followers. An earlier fault shows little. */
 const SETTLING_MS = 6_000
 
 function awaitsFirstLeader(cluster: ObservedCluster): boolean {
