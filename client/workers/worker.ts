@@ -30,7 +30,7 @@ const PROGRAMS = {
 
 export type WorkerProgram = keyof typeof PROGRAMS
 
-async function run({ data: name }: MessageEvent<WorkerProgram>): Promise<void> {
+async function run(name: WorkerProgram): Promise<void> {
   notifyPage('started')
   const program: { receive(event: MessageEvent): unknown } = await PROGRAMS[name]()
   addEventListener('message', event => void Promise.resolve(program.receive(event)).catch(reportError))
@@ -39,4 +39,7 @@ async function run({ data: name }: MessageEvent<WorkerProgram>): Promise<void> {
 
 configureZod()
 Object.assign(globalThis, { loadChunks })
-addEventListener('message', event => void run(event).catch(reportError), { once: true })
+// WebKit runs this module again when a chunk imports it. That copy gets only the program's messages, and ignores them.
+addEventListener('message', ({ data }: MessageEvent<WorkerProgram | object>) => {
+  if (typeof data === 'string') run(data).catch(reportError)
+})

@@ -8,10 +8,10 @@ import { visibleControls } from './instructor/steps.ts'
 describe.skipIf(isMissing('chromium'))('the start page', () => {
   const app = setUpApp('start-page')
 
-  test('has ten controls, and the focus on the code', async () => {
+  test('has eleven controls, and the focus on the code', async () => {
     const page = await app.visit('/')
     await page.locator('.join-round figcaption').waitFor()
-    expect(await visibleControls(page)).toHaveLength(10)
+    expect(await visibleControls(page)).toHaveLength(11)
     expect(await page.locator('.code-field:focus').count()).toBe(1)
   })
 

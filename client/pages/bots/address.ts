@@ -7,7 +7,8 @@ export const DEFAULT_SETUP: BotSetup = { missionId: 'replicated-log', faults: 'm
 
 export function formatAddress({ missionId, rules, faults, nodes, position }: BotSetup): string {
   const entries = Object.entries({ mission: missionId, rules, faults, nodes, position })
-  return `#${new URLSearchParams(entries.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])))}`
+  const given = entries.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]]))
+  return `#${new URLSearchParams(given)}`
 }
 
 /** A set-up that has not been checked against its mission, or a value that no mission has. */
