@@ -1,5 +1,6 @@
 // Starts Phaser for a scene, such as the cluster stage or a student's board, and keeps it running: it chooses the
-// renderer, follows the container's size and the screen's pixel ratio, and lets the game loop sleep while the scene is still or hidden.
+// renderer, follows the container's size and the screen's pixel ratio, and lets the game loop sleep while the scene is
+// still or hidden.
 
 import Phaser from 'phaser'
 import { hasHardwareWebGl } from './detect-webgl.ts'
@@ -108,7 +109,7 @@ export function startRenderer(container: HTMLElement, options: RendererOptions):
   return { redraw: () => game.redraw(), destroy: () => game.destroy(), rendererName: () => name }
 }
 
-/** Returns the screen's pixels per CSS pixel. Zooming the page, pinching it or moving it to another screen changes it. */
+/** Returns the screen's pixels per CSS pixel. Zooming or pinching the page changes it, as does another screen. */
 const readPixelRatio = (): number => devicePixelRatio * Math.ceil((globalThis.visualViewport?.scale ?? 1) - 0.05)
 
 function measureViewport({ clientWidth, clientHeight }: HTMLElement, { measureZoom }: RendererOptions): Viewport {

@@ -12,7 +12,7 @@ const BUCKET_MS = 1_000
 const DROP_ANIMATION_MS = 900
 /** How long a kind of message stays in the legend after its last flight, so that the legend does not flicker. */
 const LEGEND_MS = 10_000
-/** The share of its link that a packet covers if it is lost only at its receiver: that is down, or finds it corrupted. */
+/** The share of its link that a packet covers if its receiver is down, or finds it corrupted. */
 const END_SHARE_MAX = 0.97
 
 /**
