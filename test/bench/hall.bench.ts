@@ -1,7 +1,8 @@
 // Compares a full lecture hall with a class of 40. All students come from one address, download the page's files and
 // answer their cards at a human pace. The instructor view, the projector view and one student run in Chromium, unless
-// `--no-browsers` is given, and one cluster is projected. The added delay is the time between two students' frames minus
-// the latency that the simulation drew. Its 99th percentile is only printed, because one garbage collection decides it.
+// `--no-browsers` is given, and one cluster is projected. The added delay is the time between two students' frames
+// minus the latency that the simulation drew. Its 99th percentile is only printed, because one garbage collection
+// decides it.
 
 import { integerOption } from '#server/cli/options.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'

@@ -233,7 +233,7 @@ async function breakPuzzle(): Promise<void> {
   await capture('course', page)
 }
 
-/** Projects a cluster of Raft whose leader is in the minority of a partition, once the other side has elected its own. */
+/** Projects a cluster of Raft whose leader is in the minority of a partition, once the other side has a leader. */
 async function projectCluster(): Promise<void> {
   const mission = missions['replicated-log']!
   const { opened, instructor: instructorPage } = await createTestClass(server.url, 0)

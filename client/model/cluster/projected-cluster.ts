@@ -69,7 +69,7 @@ const WITHHELD_KINDS: ReadonlySet<Fact['kind']> = new Set([
 export const projectedFactsOf = (cluster: ObservedCluster, from: FactNo): Fact[] =>
   cluster.factsFrom(from).filter(({ kind }) => !WITHHELD_KINDS.has(kind))
 
-/** Sums up a cluster's invariants. The verdict ignores risky answers and absent students, which would point at people. */
+/** Sums up a cluster's invariants. The verdict ignores risky answers and absent students, which point at people. */
 export function safetyStatusOf(cluster: ObservedCluster, nowMs: SimMs, { isClassRound }: ClusterCaption): SafetyStatus {
   const { isLucky: _lucky, isUnattended: _unattended, isTooShort: _short, ...safety } = cluster.result.safety
   const states = cluster.invariantStatuses(nowMs).map(({ status }) => status.state)

@@ -102,7 +102,7 @@ export function dueQuestion(props: SessionProps): PreparedQuestion | undefined {
   return (questionStatus(props.lobby, due.text) ?? 'unasked') === 'unasked' ? findPrepared(props, due.text) : undefined
 }
 
-/** Returns the texts of the questions that wait under Ask, because the bottom bar does not offer them. Earliest first. */
+/** Returns the texts of the unasked questions that the bottom bar does not offer, earliest first. */
 export function missedQuestions(props: SessionProps): string[] {
   const { session, lobby } = props
   const isRunning = lobby.phase === 'round' && session.classView.value !== null
