@@ -11,7 +11,7 @@ import type { Point, SceneLayout, StageHandle, StageOptions, StagePacket, StageS
 import { distancePx } from './stroke.ts'
 
 /** A stage does not grow with its font if less than this would be left of it, in its own px. */
-const SIZE_MIN = { width: 340, height: 170 }
+const SIZE_MIN = { width: 160, widthPerNode: 36, height: 170 }
 
 /** Draws a cluster. Every position is computed from the `StageScene` and its time, so a replay can run backwards. */
 export class ClusterScene extends PolledScene {
@@ -88,21 +88,22 @@ export class ClusterScene extends PolledScene {
 }
 
 /** Returns the factor by which a stage is enlarged, so that its text has the container's font size. */
-function measureZoom(container: HTMLElement): number {
-  const fitting = Math.min(container.clientWidth / SIZE_MIN.width, container.clientHeight / SIZE_MIN.height)
+function measureZoom(container: HTMLElement, { nodes }: StageScene): number {
+  const widthMin = SIZE_MIN.width + SIZE_MIN.widthPerNode * nodes.length
+  const fitting = Math.min(container.clientWidth / widthMin, container.clientHeight / SIZE_MIN.height)
   return Math.min(Number.parseFloat(getComputedStyle(container).fontSize) / STAGE_FONT_PX, Math.max(1, fitting))
 }
 
 /** Renders a cluster's scene into `container`. `scene` returns the current one, which a fallback to Canvas replaces. */
 export function startStage<Scene extends ClusterScene>(
   container: HTMLElement,
-  options: Omit<RendererOptions, 'createScene'>,
+  options: StageOptions & Pick<RendererOptions, 'input'>,
   createScene: (host: SceneHost) => Scene,
 ): StageHandle & { scene(): Scene | null } {
   let scene: Scene | null = null
   const renderer = startRenderer(container, {
     ...options,
-    measureZoom: () => measureZoom(container),
+    measureZoom: () => measureZoom(container, options.scene()),
     createScene: host => (scene = createScene(host)),
   })
   return { ...renderer, scene: () => scene, packetsAt: point => scene?.packetsAt(point) ?? [] }

@@ -125,7 +125,7 @@ export function Stage(props: StageProps) {
       handle.current?.destroy()
       handle.current = null
     }
-  }, [theme, isInteractive, canDraw])
+  }, [theme, isInteractive, canDraw, scene.nodes.length])
 
   return (
     <section class={canDraw ? 'stage is-drawable' : 'stage'} aria-label={label} aria-busy={isLoading}>
