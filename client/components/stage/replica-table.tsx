@@ -4,6 +4,7 @@ import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '#text/instructor-view'
 import { replicaColumns } from '../../model/cluster/replica-grid.ts'
+import type { ReplicaColumn } from '../../model/cluster/replica-grid.ts'
 import { findComponents, findGroups } from '../../phaser/partitions.ts'
 import type { StagePartition } from '../../phaser/scene.ts'
 import { useSize } from '../hooks/use-size.ts'
@@ -55,16 +56,7 @@ function FittedTable({ mission, nodes, badges, partitions = [] }: Props) {
             {group.map(node => (
               <tr key={node}>
                 <th scope="row">{node}</th>
-                {columns.map(({ title, cells }) => {
-                  const cell = cells[nodes.indexOf(node)]
-                  if (!cell) return <td key={title} />
-                  return (
-                    <td key={title} class={cell.mark === null ? 'is-held' : 'is-held is-filled'}>
-                      {cell.text}
-                      {cell.mark !== null && <span class="sr-only">, {texts.held[cell.mark]}</span>}
-                    </td>
-                  )
-                })}
+                <Cells columns={columns} seat={nodes.indexOf(node)} badge={badges[nodes.indexOf(node)]} />
               </tr>
             ))}
           </tbody>
@@ -73,4 +65,31 @@ function FittedTable({ mission, nodes, badges, partitions = [] }: Props) {
       <figcaption>{legends[mission.id]}</figcaption>
     </figure>
   )
+}
+
+interface CellsProps {
+  columns: readonly ReplicaColumn[]
+  seat: number
+  badge: NodeBadge | undefined
+}
+
+/** Shows one node's cells. A log that ends before the first column says where, or it would look empty. */
+function Cells({ columns, seat, badge }: CellsProps) {
+  const [position] = badge?.recentItems?.at(-1) ?? []
+  if (position !== undefined && columns.every(({ cells }) => !cells[seat]))
+    return (
+      <td class="is-behind" colSpan={columns.length}>
+        {texts.held.endsAt({ position })}
+      </td>
+    )
+  return columns.map(({ title, cells }) => {
+    const cell = cells[seat]
+    if (!cell) return <td key={title} />
+    return (
+      <td key={title} class={cell.mark === null ? 'is-held' : 'is-held is-filled'}>
+        {cell.text}
+        {cell.mark !== null && <span class="sr-only">, {texts.held[cell.mark]}</span>}
+      </td>
+    )
+  })
 }

@@ -147,7 +147,11 @@ export function createClusterObserver(
     }
     if (change.power === 'paused') {
       const waiting = inFlight.countArrived(id, change.atMs, nowMs)
-      return waiting === 0 ? texts.stage.pausedNode : texts.stage.pausedWaiting({ waiting })
+      // What a paused node still believes is usually the point of pausing it.
+      const belief = mission.view.describeBadge(badge.summary)
+      return [texts.stage.pausedNode, belief, waiting > 0 && texts.stage.waiting({ waiting })]
+        .filter(Boolean)
+        .join(', ')
     }
     const workMs = faultTracker.workMs(id, nowMs)
     const slowText = workMs > 0 && texts.stage.slow({ seconds: workMs / 1_000 })

@@ -20,6 +20,8 @@ const allowed: readonly [file: string, text: string][] = [
   ['base.css', 'not-running 1ms 8s'],
   // Likewise, a delay before the notice that a bot is playing.
   ['round.css', 'stand-in-comes 0s 1s'],
+  // Likewise, a delay before the advice on the bots' slide.
+  ['slides.css', 'slide-bots-advice 3s'],
   // The time for which presses are ignored, which must not shrink with reduced motion.
   ['student-debrief.css', 'ignore-pointer 0.6s'],
 ]

@@ -53,6 +53,16 @@ describe('the badges of Retries', () => {
   })
 })
 
+test('the badges of Leases show the moment before a write, the count, and a rejected token', () => {
+  const { texts } = sampleBadges('lease')
+  for (const pattern of [
+    /has token \d+, about to write$/,
+    /file server, token \d+, count 1\d\d$/,
+    /token \d+ was rejected$/,
+  ])
+    expect(texts).toContainEqual(expect.stringMatching(pattern))
+})
+
 test('the badge of TrueTime shows a write in commit wait, and then as the newest version', () => {
   const { texts } = sampleBadges('truetime')
   const waiting = texts.findIndex(text => text.includes('commit wait'))

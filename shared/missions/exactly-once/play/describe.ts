@@ -35,13 +35,14 @@ function describeMessage(self: Self, message: InboxMessage<Message>, t: ViewText
 /** A double charge stays on the bank's badge until the ledger has grown by this many entries. */
 const RECENT_CHARGE_COUNT = 6
 
-/** Returns a recent double charge if there is one, and otherwise the bank's latest response. */
-function summarizeBank({ ledger }: Self['disk'], response: BankResponse | null): Coded<BadgesText> {
+/** Returns a recent double charge if there is one, or else a backlog, or else the bank's latest response. */
+function summarizeBank({ ledger }: Self['disk'], response: BankResponse | null, queued: number): Coded<BadgesText> {
   for (const { purchase } of ledger.slice(-RECENT_CHARGE_COUNT).toReversed()) {
     const count = ledger.filter(entry => entry.purchase === purchase).length
     if (count > 1) return { code: 'overcharged', purchase, count }
   }
-  return response === null ? { code: 'bank' } : { code: 'responded', key: response.key, outcome: response.outcome }
+  if (response === null || queued > 1) return { code: 'bank', queued }
+  return { code: 'responded', key: response.key, outcome: response.outcome }
 }
 
 /** Shows the bank's queue and ledger, or the payment that a till has tried most often. */
@@ -49,8 +50,7 @@ function badge(self: Self): Badge<BadgesText> {
   // A crashed node's memory is an empty object.
   const memory: Partial<Self['memory']> = self.memory
   const { queue = [], lastResponse = null, attempts } = memory
-  if (isBank(self))
-    return { fill: 'full', label: String(queue.length), summary: summarizeBank(self.disk, lastResponse) }
+  if (isBank(self)) return { fill: 'full', label: '', summary: summarizeBank(self.disk, lastResponse, queue.length) }
   const payments = attempts === undefined ? [] : unconfirmedPayments(self)
   const [keys = []] = payments.map(payment => payment.attempts.keys).toSorted((a, b) => b.length - a.length)
   const key = keys.at(-1)

@@ -5,8 +5,17 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind } from '../../kit/view.ts'
 import type { Badge } from '../../kit/view.ts'
+import { phaseOf } from '../queries.ts'
 import { parseRole } from '../state.ts'
-import type { LeaseTypes } from '../state.ts'
+import type { LeaseTypes, Self } from '../state.ts'
+
+/** Says what a worker does under its lease, so that a pause can be aimed. Or else, how its last lease ended. */
+function summarizeWorker(self: Self): Badge<BadgesText>['summary'] {
+  const { lease, previousLease, acquireId } = self.memory
+  if (lease) return { code: 'holder', token: lease.token, phase: phaseOf(self) }
+  if (typeof previousLease?.rejectedByFence === 'number') return { code: 'rejected', token: previousLease.token }
+  return { code: typeof acquireId === 'number' ? 'waiting' : 'worker' }
+}
 
 export const createView = ({ view: t, facts, invariants }: LeaseText): ViewDefinition<LeaseTypes> => ({
   describeMessage: (_self, { from, body }) => formatByKind(t.message, { ...body, from }),
@@ -14,14 +23,15 @@ export const createView = ({ view: t, facts, invariants }: LeaseText): ViewDefin
   describeOperation: ({ kind }) => t.operations[kind],
   describeFact: fact => describeFactByKind(facts, fact),
   invariants,
-  badge({ disk, memory, role: name }): Badge<BadgesText> {
-    const role = parseRole(name)
+  badge(self): Badge<BadgesText> {
+    const { disk, memory } = self
+    const role = parseRole(self.role)
     // The memory of a crashed node is empty, so `lease` may be undefined.
     const token = { worker: memory.lease?.token, lock: disk.grant?.token, file: disk.fence }[role] ?? 0
     return {
       fill: role !== 'worker' ? 'third' : token === 0 ? 'empty' : 'full',
       label: token === 0 ? '' : String(token),
-      summary: { code: role, token },
+      summary: role === 'worker' ? summarizeWorker(self) : { code: role, token, count: disk.count },
     }
   },
 })

@@ -199,6 +199,8 @@ describe('ClusterObserver', () => {
     partition.add([{ ...base, n: 0, kind: 'crashed', node: 'B', lostWrite: true }])
     expect(partition.nodesAt(2_000, badges, options)[1]).toMatchObject({ state: 'crashed', labelLines: ['lost power'] })
     expect(nodes[2]).toMatchObject({ shape: 'square', labelLines: ['bot', 'follows'] })
+    partition.add([{ ...base, n: 1, kind: 'paused', node: 'C' } as Fact])
+    expect(partition.nodesAt(2_000, badges, options)[2]?.labelLines).toEqual(['paused, follows'])
   })
 })
 
