@@ -1,7 +1,8 @@
 // Runs one set-up of bots after the other for a page, and decides what each run takes over from the one before.
 //
-// A change of belief keeps the seed and repeats the faults, so that the belief is the only difference. The exception is
-// a misconception under planned faults to which the user has added nothing: it gets a seed with which it does harm.
+// A change of belief or believer keeps the seed and repeats the faults, so that it is the only difference. The
+// exception is a misconception under planned faults to which the user has added nothing: it gets a seed with which it
+// does harm.
 
 import { loadMission } from '#platform'
 import { isAddedFault } from '#shared/chaos/manual-faults.ts'
@@ -11,13 +12,17 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { BotRunStatus } from '#shared/wire/bots.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
-import type { Clock } from '../infra/clock.ts'
+import type { CancelTimer, Clock } from '../infra/clock.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import { BotRun, missionOf } from './bot-run.ts'
 import type { BotRunOptions } from './bot-run.ts'
+import { compareRuns, findViolation } from './compare-runs.ts'
 import { FIRST_SEED, findViolatingSeed } from './seed-search.ts'
 import { Views } from './views.ts'
+
+/** How often a run is compared with an earlier one. */
+const COMPARE_INTERVAL_MS = 200
 
 /** Returns whether an input is the user's, and not a step of the plan that the run began with. */
 const isByHand = (input: Input): boolean =>
@@ -26,7 +31,8 @@ const isByHand = (input: Input): boolean =>
 function differsOnlyInBelief(before: BotSetup, after: BotSetup): boolean {
   const a = completeBotSetup(missionOf(before), before)
   const b = completeBotSetup(missionOf(after), after)
-  return a.rules !== b.rules && (['missionId', 'faults', 'nodes', 'position'] as const).every(key => a[key] === b[key])
+  const hasOtherBelief = a.rules !== b.rules || (a.rules !== undefined && a.believer !== b.believer)
+  return hasOtherBelief && (['missionId', 'faults', 'nodes', 'position'] as const).every(key => a[key] === b[key])
 }
 
 export class BotHost {
@@ -37,6 +43,8 @@ export class BotHost {
   #current: { run: BotRun; views: Views } | null = null
   #page: { options: JoinOptions; port: MessagePort } | null = null
   #search = new AbortController()
+  #stopComparing: CancelTimer | null = null
+  #sentStatus = ''
 
   constructor(clock: Clock, onStatus: (status: BotRunStatus) => void) {
     this.#clock = clock
@@ -85,18 +93,23 @@ export class BotHost {
     return this.#requests.run(() => this.run.end())
   }
 
-  #carryOver(setup: BotSetup): Pick<BotRunOptions, 'seed' | 'repeated'> {
+  #carryOver(setup: BotSetup): Pick<BotRunOptions, 'seed' | 'repeated' | 'earlier'> {
     const before = this.#current?.run
     const isRepeat =
       before !== undefined &&
       differsOnlyInBelief(before.options.setup, setup) &&
       (setup.rules === undefined || before.faultInputs.some(isByHand))
-    return isRepeat ? { seed: before.options.seed, repeated: before.faultInputs } : { seed: FIRST_SEED, repeated: [] }
+    if (!isRepeat) return { seed: FIRST_SEED, repeated: [], earlier: null }
+    const { options, cluster, faultInputs } = before
+    // The arrow keys start a run for each belief on the way through the list.
+    const earlier = findViolation(cluster.facts, options.setup.rules !== undefined) ?? options.earlier
+    return { seed: options.seed, repeated: faultInputs, earlier }
   }
 
   async #replaceRun(options: BotRunOptions): Promise<BotRun> {
     const before = this.#current
     const speed = before?.run.session.round?.speed ?? 1
+    this.#stopComparing?.()
     before?.views.close()
     await before?.run.session.dispose()
     const run = new BotRun(options)
@@ -104,13 +117,19 @@ export class BotHost {
     const views = new Views(run.session)
     this.#current = { run, views }
     this.#sendStatus(false)
+    this.#stopComparing = options.earlier && this.#clock.every(COMPARE_INTERVAL_MS, () => this.#sendStatus(false))
     if (this.#page !== null) views.connect(this.#page.options, this.#page.port)
     return run
   }
 
+  /** Sends the status, if it has changed. */
   #sendStatus(isViolationMissing: boolean): void {
-    const { options, soleBeliever } = this.run
+    const { options, soleBeliever, cluster } = this.run
     const repeatedCount = options.repeated.filter(({ kind }) => kind === 'fault' || kind === 'catch').length
-    this.#onStatus({ setup: options.setup, soleBeliever, repeatedCount, isViolationMissing })
+    const comparison = options.earlier && compareRuns(options.earlier, cluster.facts, cluster.nowMs)
+    const status = { setup: options.setup, soleBeliever, repeatedCount, isViolationMissing, comparison }
+    const text = JSON.stringify(status)
+    if (text !== this.#sentStatus) this.#onStatus(status)
+    this.#sentStatus = text
   }
 }

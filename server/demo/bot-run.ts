@@ -22,6 +22,7 @@ import { runCommand } from '../class/commands/run-command.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import type { Clock } from '../infra/clock.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
+import type { EarlierViolation } from './compare-runs.ts'
 import { MemoryStore } from './memory-store.ts'
 
 /** The cluster's name in its recording. */
@@ -36,7 +37,7 @@ export const missionOf = ({ missionId }: BotSetup): Mission => missions[missionI
 /** Returns a class in the briefing, whose next round is the run of `setup` with this seed. */
 export function createBotRecord(setup: BotSetup, seed: Seed, clusterName: string): ClassRecord {
   const mission = missionOf(setup)
-  const { rules, nodes, position } = completeBotSetup(mission, setup)
+  const { rules, believer, nodes, position } = completeBotSetup(mission, setup)
   const clusterSize = seatCountOf(mission, nodes)
   // The page joins as a co-instructor, whose key a browser does not list among its classes.
   const record = createClassRecord(mission, '', { coInstructorHash: hashSecret(BOTS_KEY), projectorHash: newSecret() })
@@ -52,6 +53,7 @@ export function createBotRecord(setup: BotSetup, seed: Seed, clusterName: string
       minutes,
       position,
       rules,
+      believer,
     },
     clusters: [{ name: clusterName, seats: Array.from({ length: clusterSize }, () => null) }],
     ...(setup.faults === 'random' && {
@@ -73,6 +75,8 @@ export interface BotRunOptions {
   clock: Clock
   /** The faults of an earlier run, which this one repeats at their times. */
   repeated: readonly Input[]
+  /** The latest violation among the runs whose faults this one repeats. */
+  earlier: EarlierViolation | null
 }
 
 export class BotRun {

@@ -25,13 +25,13 @@ export interface OwnedClass {
 
 /** Returns the header of each cluster's recording. The headers depend only on the class record. */
 export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
-  const { missionId: id, stage, level, clusterSize, chosen, position, rules = '' } = playing.setup
+  const { missionId: id, stage, level, clusterSize, chosen, position, rules = '', believer } = playing.setup
   const mission = missions[id]
   assert(mission !== undefined, `there is no mission ${id}`)
   const { round, roundNumber, durationMs } = playing
   const nodes = nodeCountOf(mission, clusterSize)
   return playing.clusters.map(({ seed, name, playedBy, turn }) => {
-    const beliefs = drawBeliefs(mission, rules, seed, nodes)
+    const beliefs = drawBeliefs(mission, rules, seed, nodes, believer)
     const settings = {
       ...createSettings(mission, seed, nodes, durationMs, level, playedBy, beliefs, chosen),
       ...(stage === undefined ? {} : { stage }),

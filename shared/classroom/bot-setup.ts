@@ -1,16 +1,24 @@
 // The set-up of a cluster of bots, which the page `/bots` holds in its address and a lesson stores in a step.
 
-import { nodeCountOf } from '../sim/create-world.ts'
+import { nodeCountOf, nodeIds, seatCountOf } from '../sim/create-world.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
 import { clusterSizeRange } from './cluster-size.ts'
 
 /** The mission's fault plan, no faults but the user's, or a random plan. */
 export const BOT_FAULTS = ['mission', 'none', 'random'] as const
 
+/** Misconceptions that do harm only if some bots lack them. Generals who all break a tie the same way still agree. */
+const HARMLESS_IF_SHARED: ReadonlySet<string> = new Set(['tie-means-attack'])
+
 export interface BotSetup {
   missionId: string
   /** The id of the misconception that the bots hold. Absent for the correct rules. */
   rules?: string | undefined
+  /**
+   * Who holds a misconception that one bot can hold: `all`, a node, or `one` for a node that is drawn from the seed.
+   * Default: `one` under a plan. Else `all` if that does harm, so that a fault by hand hits a believer anywhere.
+   */
+  believer?: string | undefined
   faults: (typeof BOT_FAULTS)[number]
   /** The number of nodes. Default: the start position's, or else the mission's. */
   nodes?: number | undefined
@@ -28,19 +36,35 @@ export function botNodeCounts(mission: MissionModel, position: string | undefine
 const positionOf = ({ protocol }: MissionModel, { rules = '', position }: BotSetup): string | undefined =>
   position ?? protocol.misconceptions[rules]?.position
 
-/** Returns the first field of `setup` whose value the mission does not have, or null if bots can play it. */
-export function findInvalidField(mission: MissionModel, setup: BotSetup): 'rules' | 'position' | 'nodes' | null {
-  const { rules, position, nodes } = setup
-  if (rules !== undefined && !Object.hasOwn(mission.protocol.misconceptions, rules)) return 'rules'
-  if (position !== undefined && !Object.hasOwn(mission.setup.positions ?? {}, position)) return 'position'
-  return nodes === undefined || botNodeCounts(mission, positionOf(mission, setup)).includes(nodes) ? null : 'nodes'
+/** Returns the values that `believer` can have in a set-up that is otherwise valid. */
+export function believerChoices(mission: MissionModel, setup: BotSetup): string[] {
+  if (mission.protocol.misconceptions[setup.rules ?? '']?.heldBy === 'all') return ['all']
+  return ['all', 'one', ...nodeIds(seatCountOf(mission, completeBotSetup(mission, setup).nodes))]
 }
 
-/** Returns a valid set-up with its start position and number of nodes filled in. */
-export function completeBotSetup(mission: MissionModel, setup: BotSetup): BotSetup & { nodes: number } {
+/** Returns the first field of `setup` whose value the mission does not have, or null if bots can play it. */
+export function findInvalidField(
+  mission: MissionModel,
+  setup: BotSetup,
+): 'rules' | 'position' | 'nodes' | 'believer' | null {
+  const { rules, position, nodes, believer } = setup
+  if (rules !== undefined && !Object.hasOwn(mission.protocol.misconceptions, rules)) return 'rules'
+  if (position !== undefined && !Object.hasOwn(mission.setup.positions ?? {}, position)) return 'position'
+  if (nodes !== undefined && !botNodeCounts(mission, positionOf(mission, setup)).includes(nodes)) return 'nodes'
+  return believer === undefined || believerChoices(mission, setup).includes(believer) ? null : 'believer'
+}
+
+/** Returns a valid set-up with its start position, number of nodes and believer filled in. */
+export function completeBotSetup(
+  mission: MissionModel,
+  setup: BotSetup,
+): BotSetup & { nodes: number; believer: string } {
   const position = positionOf(mission, setup)
   const fixedCount = position === undefined ? undefined : mission.setup.positions?.[position]?.nodes
-  return { ...setup, position, nodes: setup.nodes ?? fixedCount ?? mission.setup.nodes.defaultCount }
+  const nodes = setup.nodes ?? fixedCount ?? mission.setup.nodes.defaultCount
+  const heldBy = mission.protocol.misconceptions[setup.rules ?? '']?.heldBy ?? 'all'
+  const isShared = setup.faults === 'none' && !HARMLESS_IF_SHARED.has(setup.rules ?? '')
+  return { ...setup, position, nodes, believer: setup.believer ?? (isShared ? 'all' : heldBy) }
 }
 
 /**

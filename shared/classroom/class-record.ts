@@ -211,6 +211,8 @@ export interface RoundSetup {
   position?: string | undefined
   /** The misconception that the bots hold. Only a cluster of bots has one: no command to a server can set it. */
   rules?: string | undefined
+  /** Who holds `rules`, as in `BotSetup`. No command can set it either. */
+  believer?: string | undefined
 }
 
 /** `seats` has a student id for each seat, or null for a bot. */

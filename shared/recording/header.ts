@@ -46,14 +46,22 @@ export function createSettings(
 }
 
 /**
- * Returns the seats that hold the misconception `rules`: all of them, or one that is drawn from the seed. Any other
- * name stands for the correct rules, and gives none.
+ * Returns the seats that hold the misconception `rules`. Any other name stands for the correct rules, and gives none.
+ * `believer` is `all`, `one` for a seat that is drawn from the seed, or a node. Default: the misconception's `heldBy`.
  */
-export function drawBeliefs(mission: MissionModel, rules: string, seed: Seed, nodes: number): Settings['beliefs'] {
+export function drawBeliefs(
+  mission: MissionModel,
+  rules: string,
+  seed: Seed,
+  nodes: number,
+  believer?: string,
+): Settings['beliefs'] {
   const misconception = mission.protocol.misconceptions[rules]
   if (misconception === undefined) return {}
-  const holder = drawBetween(seed, 'who believes it', 0, 0, 0, seatCountOf(mission, nodes) - 1)
-  const seats = misconception.heldBy === 'all' ? Array.from({ length: nodes }, (_, seat) => seat) : [holder]
+  const heldBy = believer ?? misconception.heldBy
+  const drawn = drawBetween(seed, 'who believes it', 0, 0, 0, seatCountOf(mission, nodes) - 1)
+  const holder = heldBy === 'one' ? drawn : nodeIds(nodes).indexOf(heldBy)
+  const seats = heldBy === 'all' ? Array.from({ length: nodes }, (_, seat) => seat) : [holder]
   return Object.fromEntries(seats.map(seat => [String(seat), rules]))
 }
 

@@ -9,6 +9,7 @@ const id = z.string().min(1).max(80)
 export const botSetupSchema = z.strictObject({
   missionId: id,
   rules: id.optional(),
+  believer: id.optional(),
   faults: z.enum(BOT_FAULTS),
   nodes: z.int().min(1).max(NODE_IDS.length).optional(),
   position: id.optional(),

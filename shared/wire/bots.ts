@@ -1,7 +1,7 @@
 // The messages between a page and the Web Worker that runs its cluster of bots.
 
 import type { BotSetup } from '../classroom/bot-setup.ts'
-import type { NodeId } from '../sim/model/types.ts'
+import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { JoinOptions } from './messages.ts'
 
 /** The class exists only in the page's own worker, so its code and its key protect nothing. */
@@ -10,6 +10,20 @@ export const BOTS_KEY = 'bots'
 
 /** How many seeds are tried for a run in which a misconception violates an invariant. */
 export const SEEDS_TRIED = 10
+
+/** Compares the current run with an earlier one that violated an invariant, and whose faults it took over. */
+export interface RunComparison {
+  invariant: string
+  earlierAtMs: SimMs
+  /** Whether the bots of the earlier run held a misconception. */
+  hadMisconception: boolean
+  /** How the faults of the two runs compare so far, and at most up to `earlierAtMs`. `none`: neither run has any. */
+  faults: 'same' | 'different' | 'none'
+  /** Whether the current run has passed `earlierAtMs`. */
+  hasPassed: boolean
+  /** When the current run first violated the invariant, if it has. */
+  violatedAtMs: SimMs | null
+}
 
 /** What the instructor view's own messages do not say about the current run. */
 export interface BotRunStatus {
@@ -20,6 +34,7 @@ export interface BotRunStatus {
   repeatedCount: number
   /** Whether the misconception violated none of its invariants with any of the seeds. */
   isViolationMissing: boolean
+  comparison: RunComparison | null
 }
 
 export type MessageToBots =

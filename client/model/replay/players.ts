@@ -17,7 +17,7 @@ export interface Player extends Omit<SeatInfo, 'handovers'> {
   stints: readonly Stint[]
 }
 
-function hadStudent({ replayed: { recording, facts } }: ReplayRound, node: NodeId): boolean {
+export function hadStudent({ replayed: { recording, facts } }: ReplayRound, node: NodeId): boolean {
   const { nodes, settings } = recording.header
   return (
     settings.playedBy[nodes.indexOf(node)] === 'student' ||

@@ -5,8 +5,8 @@ import type { BotSetup } from '#shared/classroom/bot-setup.ts'
 
 export const DEFAULT_SETUP: BotSetup = { missionId: 'replicated-log', faults: 'mission' }
 
-export function formatAddress({ missionId, rules, faults, nodes, position }: BotSetup): string {
-  const entries = Object.entries({ mission: missionId, rules, faults, nodes, position })
+export function formatAddress({ missionId, rules, believer, faults, nodes, position }: BotSetup): string {
+  const entries = Object.entries({ mission: missionId, rules, believer, faults, nodes, position })
   const given = entries.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]]))
   return `#${new URLSearchParams(given)}`
 }
@@ -18,6 +18,7 @@ export function parseAddress(fragment: string): ParsedAddress {
   const {
     mission,
     rules,
+    believer,
     faults: source = DEFAULT_SETUP.faults,
     nodes,
     position,
@@ -26,5 +27,7 @@ export function parseAddress(fragment: string): ParsedAddress {
   if (faults === undefined) return { field: 'faults', value: source }
   if (nodes !== undefined && !/^\d{1,2}$/.test(nodes)) return { field: 'nodes', value: nodes }
   const missionId = mission ?? DEFAULT_SETUP.missionId
-  return { setup: { missionId, rules, faults, nodes: nodes === undefined ? undefined : Number(nodes), position } }
+  return {
+    setup: { missionId, rules, believer, faults, nodes: nodes === undefined ? undefined : Number(nodes), position },
+  }
 }

@@ -5,6 +5,7 @@ import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import { findInvalidField } from '#shared/classroom/bot-setup.ts'
 import type { BotSetup } from '#shared/classroom/bot-setup.ts'
+import { invariantName } from '#shared/describe/invariant-name.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -30,6 +31,7 @@ import { requireRound, selectedCluster, subscribeToClusters } from '../instructo
 import type { ClusterProps } from '../instructor/state/session.ts'
 import { DEFAULT_SETUP } from './address.ts'
 import { BotsConnection } from './bots-connection.ts'
+import { describeComparison } from './comparison.ts'
 import { BotSetupFields } from './setup-fields.tsx'
 import './bots.css'
 
@@ -152,6 +154,9 @@ export function RunColumns({ setup, onChange, ...run }: SetupChoice & RunProps) 
   return (
     <>
       <BotSetupFields {...fields} onChange={onChange} />
+      <p class="bots-comparison" role="status">
+        {describeEarlierRun(run)}
+      </p>
       <div class={isViewingNode ? 'frame-columns instructor-view is-node-view' : 'frame-columns instructor-view'}>
         <CentreColumn
           {...columnProps}
@@ -164,6 +169,11 @@ export function RunColumns({ setup, onChange, ...run }: SetupChoice & RunProps) 
       </div>
     </>
   )
+}
+
+/** Compares the run with an earlier one that violated an invariant. Returns an empty string if there is none. */
+function describeEarlierRun({ session, status: { comparison } }: RunProps): string {
+  return comparison === null ? '' : describeComparison(requireRound(session).mission, comparison)
 }
 
 /** Says whether a node has a secret role, or is the only one with the misconception. */
@@ -184,15 +194,16 @@ export function BotProjection({ classCode, onUnanswered, ...run }: BotProjection
   const { id, protocol } = requireRound(session).mission
   const statement = protocol.misconceptions[status.setup.rules ?? '']?.statement
   const mission = topicHeading(id).name
+  const belief =
+    statement === undefined
+      ? texts.caption.correct({ mission })
+      : texts.caption.misconception({ mission, statement, believer: status.soleBeliever ?? 'all' })
   useProjectionSource({
     session,
     caption: {
       classCode,
       isClassRound: false,
-      title:
-        statement === undefined
-          ? texts.caption.correct({ mission })
-          : texts.caption.misconception({ mission, statement, believer: status.soleBeliever ?? 'all' }),
+      title: `${belief} ${describeEarlierRun(run)}`.trimEnd(),
       notes: Object.fromEntries(cluster.nodes.map(node => [node, describeMarks(run, node)])),
     },
     onUnanswered,
@@ -223,10 +234,13 @@ function awaitsFirstLeader(cluster: ObservedCluster): boolean {
 /** Returns the sentence that says what the run is, or what to do next. */
 export function chooseHint({ session, lobby, cluster, status }: RunProps): string {
   const { hints } = texts
-  const { protocol, scoring } = requireRound(session).mission
+  const { mission } = requireRound(session)
+  const { protocol, scoring } = mission
   const misconception = protocol.misconceptions[status.setup.rules ?? '']
   const metric = scoring.metrics[misconception?.missesObjective ?? '']
-  const awaitsFault = status.setup.faults === 'none' && cluster.observer.faults.length === 0
+  const { faults } = cluster.observer
+  const isByHand = status.setup.faults === 'none'
+  const awaitsFault = isByHand && faults.length === 0
   if (misconception !== undefined && cluster.observer.violations.length > 0) return hints.cure
   if (status.repeatedCount > 0) return hints.repeating({ count: status.repeatedCount })
   if (metric !== undefined) return hints.objective({ metric: metric.title })
@@ -234,7 +248,9 @@ export function chooseHint({ session, lobby, cluster, status }: RunProps): strin
   if (lobby.phase !== 'round') return hints.over
   if (awaitsFault && awaitsFirstLeader(cluster)) return hints.awaitLeader
   if (misconception === undefined) return hints.choose
-  return awaitsFault ? hints.inject : hints.watch({ isSlow: lobby.speed <= 1 })
+  if (awaitsFault) return hints.inject({ invariant: invariantName(mission, misconception.violates[0] ?? '') })
+  if (isByHand && faults.every(({ endedMs }) => endedMs !== null)) return hints.ended
+  return hints.watch({ isSlow: lobby.speed <= 1 })
 }
 
 /** Returns the action that ends the run, unless it is over, and opens its replay. */

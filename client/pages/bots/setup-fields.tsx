@@ -1,4 +1,11 @@
-import { BOT_FAULTS, botNodeCounts, completeBotSetup, withBelief } from '#shared/classroom/bot-setup.ts'
+import {
+  believerChoices,
+  BOT_FAULTS,
+  botNodeCounts,
+  completeBotSetup,
+  findInvalidField,
+  withBelief,
+} from '#shared/classroom/bot-setup.ts'
 import type { BotSetup } from '#shared/classroom/bot-setup.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { topics } from '#shared/lesson/topics.ts'
@@ -20,12 +27,15 @@ interface BotSetupFieldsProps {
 /** The lists that choose a set-up. Every choice gives a valid one. */
 export function BotSetupFields({ mission, setup, onChange }: BotSetupFieldsProps) {
   const { misconceptions } = mission.protocol
-  const { rules = null, faults, nodes, position } = completeBotSetup(mission, setup)
+  const { rules = null, believer, faults, nodes, position } = completeBotSetup(mission, setup)
   const describeBelief = (id: string | null): string => {
     const statement = misconceptions[id ?? '']?.statement
     return statement === undefined ? texts.correctRules : texts.misconception({ statement })
   }
   const needsPosition = misconceptions[rules ?? '']?.position !== undefined
+  const canChooseBeliever = misconceptions[rules ?? '']?.heldBy === 'one'
+  const change = (next: BotSetup): void =>
+    onChange(findInvalidField(mission, next) === 'believer' ? { ...next, believer: undefined } : next)
   return (
     <div class="bots-fields">
       <SelectField
@@ -36,13 +46,22 @@ export function BotSetupFields({ mission, setup, onChange }: BotSetupFieldsProps
         onChange={missionId => onChange({ missionId, faults })}
       />
       <SelectField
-        label={texts.belief}
+        label={canChooseBeliever && believer !== 'all' ? texts.soleBelief : texts.belief}
         labelClass="bots-belief"
         value={rules}
         options={[null, ...Object.keys(misconceptions)]}
         nameOf={describeBelief}
-        onChange={id => onChange(withBelief(mission, setup, id ?? undefined))}
+        onChange={id => change(withBelief(mission, setup, id ?? undefined))}
       />
+      {canChooseBeliever && (
+        <SelectField
+          label={texts.heldBy}
+          value={believer}
+          options={believerChoices(mission, setup)}
+          nameOf={choice => texts.believerChoice({ choice })}
+          onChange={choice => onChange({ ...setup, believer: choice })}
+        />
+      )}
       <SelectField
         label={texts.faults}
         value={faults}
@@ -55,7 +74,7 @@ export function BotSetupFields({ mission, setup, onChange }: BotSetupFieldsProps
         value={nodes}
         options={botNodeCounts(mission, position)}
         nameOf={String}
-        onChange={count => onChange({ ...setup, nodes: count })}
+        onChange={count => change({ ...setup, nodes: count })}
       />
       {!needsPosition && (
         <PositionField
@@ -63,7 +82,7 @@ export function BotSetupFields({ mission, setup, onChange }: BotSetupFieldsProps
           value={position}
           labels={texts.position}
           class="bots-position"
-          onChange={id => onChange({ ...setup, position: id, nodes: undefined })}
+          onChange={id => change({ ...setup, position: id, nodes: undefined })}
         />
       )}
     </div>

@@ -23,6 +23,7 @@ import { TallyChart } from '../../components/tally.tsx'
 import type { ShownMoment } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import type { RecordedQuestion } from '../../model/replay/notes.ts'
+import { hadStudent } from '../../model/replay/players.ts'
 import { describeReplayedFault } from '../../model/replay/replay-text.ts'
 import { isListedFault } from '../../model/replay/rows.ts'
 
@@ -147,7 +148,8 @@ export function MomentAccount({ navigator, moment }: { navigator: ReplayNavigato
   const { row } = navigator.position
   const { decision, incident } = moment
   const advice = decision && describeAdvice(mission, decision)
-  const scoring = decision && describeScoring(decision, incident)
+  const isScored = decision !== null && hadStudent(navigator.round, decision.source.node)
+  const scoring = isScored ? describeScoring(decision, incident) : null
   const effect = row?.kind === 'fault' ? describeReplayedFault(navigator.round, row.fault) : null
   return (
     <div class="replay-account">

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
+import { invariantName } from '#shared/describe/invariant-name.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { missions } from '#shared/missions/index.ts'
 import { texts } from '#text/bots'
@@ -8,22 +9,18 @@ import { isMissing } from '../../helpers/needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, PHONE_VIEWPORT, setUpApp, SHORT_VIEWPORT } from '../browser.ts'
 import { tabTo } from '../puzzles/steps.ts'
-import { list, openReplayWith, quickFault, waitForBots } from './steps.ts'
+import { hurryBots, list, openReplayWith, quickFault, waitForBots } from './steps.ts'
 
 /** Longer than a whole run at the highest speed. */
 const RUN = { timeout: 120_000 }
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
-async function readClockS(page: Page): Promise<number> {
-  const [minutes = 0, seconds = 0] = (await page.locator('.round-time b').innerText()).split(':').map(Number)
-  return 60 * minutes + seconds
-}
-
 describe.skipIf(isMissing('chromium'))('a cluster of bots', () => {
   const app = setUpApp('bots')
 
   test('gives a stale read in five presses, and none with the correct rules', { timeout: 300_000 }, async () => {
+    const invariant = invariantName(missions['replicated-log'], 'linearizable')
     const page = await app.visit('/')
     await page.getByRole('link', { name: texts.title }).click()
     await list(page, texts.belief).selectOption('reads-alone')
@@ -32,19 +29,28 @@ describe.skipIf(isMissing('chromium'))('a cluster of bots', () => {
     // The speed only shortens the wait.
     await button(page, /^Speed/).click()
     await button(page, '4×').click()
-    await page.getByText(texts.hints.inject).waitFor()
+    await page.getByText(texts.hints.inject({ invariant })).waitFor()
     await quickFault(page, 'Partition').click()
+    await hurryBots(page)
     await page.locator('.live-incident', { hasText: /stale read/i }).waitFor(RUN)
     await page.getByText(texts.hints.cure).waitFor()
-    const violatedAtS = await readClockS(page)
+    const replay = await openReplayWith(button(page, texts.endAndReplay))
+    await replay.locator('.replay-account [data-part=decision]').waitFor()
+    expect(await replay.locator('body').innerText()).not.toMatch(/student|score/i)
+    await replay.close()
     const partition = await page.locator('.fault-effects b').innerText()
 
     await list(page, texts.belief).selectOption('')
     await page.getByText(texts.hints.repeating({ count: 1 })).waitFor()
     await page.locator('.live-incident').waitFor({ state: 'detached' })
-    await expect.poll(() => readClockS(page), RUN).toBeGreaterThan(violatedAtS)
+    const cure = page.getByText(texts.comparison.notViolated.same)
+    await cure.waitFor(RUN)
+    const sentences = await cure.innerText()
+    expect(sentences).toContain(`A run with a wrong belief violated “${invariant}” at`)
     expect(await page.locator('.fault-effects b').allInnerTexts()).toEqual([partition])
     expect(await page.locator('.safety-verdict').innerText()).toContain('Safe')
+    await button(page, viewTexts.projection.start).click()
+    await page.locator('.projector-cluster', { hasText: sentences }).waitFor()
   })
 
   test('shows a fault in every mission, and opens its replay', { timeout: 300_000 }, async () => {

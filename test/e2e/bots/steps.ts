@@ -19,3 +19,13 @@ export async function openReplayWith(button: Locator): Promise<Page> {
   await tab.locator('.replay-panes').waitFor()
   return tab
 }
+
+/** Makes the clock of the page's worker run five times as fast from now on, also in later runs. */
+export async function hurryBots(page: Page): Promise<void> {
+  for (const worker of page.workers())
+    await worker.evaluate(() => {
+      const now = performance.now.bind(performance)
+      const fromMs = now()
+      performance.now = () => fromMs + 5 * (now() - fromMs)
+    })
+}

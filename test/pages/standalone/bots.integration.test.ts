@@ -34,6 +34,8 @@ describe('the page of a cluster of bots', () => {
   test.each([
     ['mission=chess', texts.invalid.mission({ value: 'chess' })],
     ['mission=paxos&rules=constructor', texts.invalid.rules({ value: 'constructor' })],
+    ['rules=commits-alone&nodes=3&believer=E', texts.invalid.believer({ value: 'E' })],
+    ['rules=reads-alone&believer=A', texts.invalid.believer({ value: 'A' })],
     ['faults=all', texts.invalid.faults({ value: 'all' })],
     ['nodes=many', texts.invalid.nodes({ value: 'many' })],
     ['nodes=40', texts.invalid.nodes({ value: '40' })],
@@ -47,9 +49,27 @@ describe('the page of a cluster of bots', () => {
   })
 
   test('marks the only believer and the traitor', async () => {
-    const tab = await site.visit('/bots#mission=byzantine&rules=obeys-the-commander&faults=none')
+    const tab = await site.visit('/bots#mission=byzantine&rules=obeys-the-commander&believer=one&faults=none')
     await tab.find('.stage', texts.secretRole({ role: 'traitor' }))
     await tab.find('.stage', texts.believer)
+  })
+
+  test('gives the belief to the chosen bot, for as long as the cluster has it', async () => {
+    const tab = await site.visit('/bots#mission=replicated-log&rules=commits-alone&faults=none')
+    await tab.select(texts.heldBy, 'Only E')
+    await tab.waitForText(texts.soleBeliever({ node: 'E' }))
+    await tab.find('.bots-belief', texts.soleBelief)
+    expect(tab.url.hash).toContain('believer=E')
+    await tab.select(texts.nodes, '3')
+    await tab.find('.bots-belief', texts.belief)
+    expect(await readChoices(tab)).toEqual(['replicated-log', 'commits-alone', 'all', 'none', '3', ''])
+  })
+
+  test('says that the faults have ended without harm', async () => {
+    const tab = await site.visit('/bots#mission=lease&rules=no-fence&faults=none')
+    await tab.click('button', /^Crash/)
+    await tab.advance(35_000, 500)
+    await tab.find('.frame-prompt', texts.hints.ended)
   })
 
   test('says so if a misconception shows no violation in its trial runs', async () => {

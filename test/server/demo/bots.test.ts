@@ -54,6 +54,8 @@ async function startBots(first: BotSetup) {
       host.run.cluster.facts
         .filter(({ kind }) => kind.startsWith('fault-'))
         .map(({ n: _n, because: _because, ...fact }) => fact),
+    believers: (): string[] =>
+      host.run.cluster.sim.world.nodes.filter(node => node.misconception !== null).map(({ self }) => self.id),
     violated: (): string[] => [
       ...new Set(host.run.cluster.facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : []))),
     ],
@@ -94,9 +96,21 @@ describe('a cluster of bots', () => {
   })
 
   test('names the only bot that holds a misconception', async () => {
+    const bots = await startBots({ ...RAFT, rules: 'commits-alone', faults: 'mission' })
+    expect(bots.believers()).toEqual([bots.status().soleBeliever])
+  })
+
+  test("lets a partition by hand expose a leader's misconception", async () => {
     const bots = await startBots({ ...RAFT, rules: 'commits-alone' })
-    const believers = bots.host.run.cluster.sim.world.nodes.filter(node => node.misconception !== null)
-    expect(believers.map(({ self }) => self.id)).toEqual([bots.status().soleBeliever])
+    await bots.runTo(15_000)
+    await bots.press(partition(['leaders-minority']))
+    await bots.runTo(90_000)
+    expect(bots.violated()).toContain('no-lost-commit')
+  })
+
+  test('gives one bot a misconception that is harmless if all share it', async () => {
+    const bots = await startBots({ missionId: 'byzantine', rules: 'tie-means-attack', faults: 'none' })
+    expect(bots.believers()).toHaveLength(1)
   })
 
   test('starts from the position that its misconception needs', async () => {
@@ -170,6 +184,15 @@ describe('a change of belief', () => {
     expect(started.filter(({ type }) => type === 'partition')).toHaveLength(2)
   })
 
+  test('may move the belief to another bot', async () => {
+    const setup = { ...RAFT, rules: 'commits-alone', believer: 'E' }
+    const bots = await startWithFaults(setup)
+    const faults = bots.faults()
+    await bots.start({ ...setup, believer: 'B' })
+    await bots.runTo(20_000)
+    expect([bots.believers(), bots.faults()]).toEqual([['B'], faults])
+  })
+
   test('keeps the speed', async () => {
     const bots = await startBots(RAFT)
     await bots.start({ ...RAFT, rules: 'reads-alone' })
@@ -184,6 +207,53 @@ describe('a change of belief', () => {
     await bots.start(setup)
     await bots.runTo(20_000)
     expect(bots.faults()).toEqual([])
+  })
+})
+
+describe('the comparison with an earlier run', () => {
+  const WRONG = { ...RAFT, rules: 'commits-alone' }
+
+  async function violate() {
+    const bots = await startBots(WRONG)
+    await bots.runTo(15_000)
+    await bots.press(partition(['leaders-minority']))
+    await bots.runTo(90_000)
+    const { invariant, atMs } = bots.host.run.cluster.facts.find(fact => fact.kind === 'violated')!
+    return { bots, atMs, earlier: { invariant, earlierAtMs: atMs, hadMisconception: true } }
+  }
+
+  test('waits for the time of the violation, and then reports the cure', async () => {
+    const { bots, atMs, earlier } = await violate()
+    await bots.start(RAFT)
+    await bots.runTo(atMs - 2_000)
+    expect(bots.status().comparison).toEqual({ ...earlier, faults: 'same', hasPassed: false, violatedAtMs: null })
+    await bots.runTo(atMs + 5_000)
+    expect(bots.status().comparison).toEqual({ ...earlier, faults: 'same', hasPassed: true, violatedAtMs: null })
+  })
+
+  test('notices that the user has healed a fault early', async () => {
+    const { bots, atMs } = await violate()
+    await bots.start(RAFT)
+    await bots.runTo(16_000)
+    await bots.press({ kind: 'heal-all', cluster: null })
+    await bots.runTo(atMs + 5_000)
+    expect(bots.status().comparison).toMatchObject({ faults: 'different', hasPassed: true })
+  })
+
+  test('outlasts a brief run in between, and reports a second violation', async () => {
+    const { bots, atMs, earlier } = await violate()
+    await bots.start(RAFT)
+    await bots.start(WRONG)
+    await bots.runTo(atMs + 5_000)
+    expect(bots.status().comparison).toMatchObject({ ...earlier, violatedAtMs: atMs })
+  })
+
+  test('ends with a fresh start', async () => {
+    const { bots } = await violate()
+    await bots.start(RAFT)
+    await bots.start(RAFT)
+    await bots.runTo(5_000)
+    expect(bots.status().comparison).toBeNull()
   })
 })
 
@@ -211,5 +281,5 @@ test('a server refuses to set up a round with a misconception', () => {
       seq: 1,
       command: { kind: 'set-up', missionId: 'replicated-log', level: 'L2', clusterSize: 5, ...extra },
     })
-  expect([parse({}).ok, parse({ rules: 'reads-alone' }).ok]).toEqual([true, false])
+  expect([parse({}).ok, parse({ rules: 'reads-alone' }).ok, parse({ believer: 'A' }).ok]).toEqual([true, false, false])
 })

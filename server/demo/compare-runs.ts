@@ -1,0 +1,45 @@
+// Compares a run of bots with an earlier one that violated an invariant, so that the page can say what a change of
+// belief has changed.
+
+import { isUnsafe } from '#shared/analysis/root-cause.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import type { RunComparison } from '#shared/wire/bots.ts'
+
+export interface EarlierViolation extends Pick<RunComparison, 'invariant' | 'earlierAtMs' | 'hadMisconception'> {
+  /** The starts, changes and ends of the faults up to the violation. */
+  faultFacts: readonly Fact[]
+}
+
+const faultFactsBefore = (facts: readonly Fact[], toMs: SimMs): Fact[] =>
+  facts.filter(({ kind, atMs }) => atMs < toMs && kind.startsWith('fault-'))
+
+/** Leaves out the numbers of facts, which differ from run to run. */
+const serialize = (facts: readonly Fact[]): string =>
+  JSON.stringify(facts.map(({ n: _n, because: _because, ...fact }) => fact))
+
+/** Returns a run's first violation of safety, else its first of any kind, or null if it has none. */
+export function findViolation(facts: readonly Fact[], hadMisconception: boolean): EarlierViolation | null {
+  const violations = facts.filter(fact => fact.kind === 'violated')
+  const first = violations.find(isUnsafe) ?? violations[0]
+  if (first === undefined) return null
+  const { invariant, atMs } = first
+  return { invariant, earlierAtMs: atMs, hadMisconception, faultFacts: faultFactsBefore(facts, atMs + 1) }
+}
+
+/** Compares the run that has these facts at `nowMs`. */
+export function compareRuns(
+  { faultFacts, ...earlier }: EarlierViolation,
+  facts: readonly Fact[],
+  nowMs: SimMs,
+): RunComparison {
+  const toMs = Math.min(nowMs, earlier.earlierAtMs + 1)
+  const isSame = serialize(faultFactsBefore(facts, toMs)) === serialize(faultFactsBefore(faultFacts, toMs))
+  const violation = facts.find(fact => fact.kind === 'violated' && fact.invariant === earlier.invariant)
+  return {
+    ...earlier,
+    faults: !isSame ? 'different' : faultFacts.length === 0 ? 'none' : 'same',
+    hasPassed: nowMs > earlier.earlierAtMs,
+    violatedAtMs: violation?.atMs ?? null,
+  }
+}
