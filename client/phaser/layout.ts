@@ -17,8 +17,8 @@ import type {
 } from './scene.ts'
 import { distancePx } from './stroke.ts'
 
-/** The room for labels at either side, as a share of the width and within bounds. */
-const LABEL_MARGIN = { share: 0.25, minPx: 76, maxPx: 136 }
+/** The room for labels at either side. It is a quarter of the width up to `amplePx`, and beyond that a fifth. */
+const LABEL_MARGIN = { minPx: 76, amplePx: 112, maxPx: 136 }
 /** In a larger cluster, the highest and lowest nodes need this room for a label that clears their links. */
 const EDGE_PX = 52
 const RADIUS_PX = { min: 11, max: 30 }
@@ -125,7 +125,8 @@ interface Frame extends Size {
 
 function frameOf(count: number, { width, height: fullHeight }: Size, hasCaptions: boolean): Frame {
   const height = fullHeight - (hasCaptions ? CAPTION_PX : 0)
-  const labelPx = clamp(width * LABEL_MARGIN.share, LABEL_MARGIN.minPx, LABEL_MARGIN.maxPx)
+  const { minPx, amplePx, maxPx } = LABEL_MARGIN
+  const labelPx = clamp(width / 4, minPx, clamp(width / 5, amplePx, maxPx))
   const sidePx = Math.min(fullHeight, width - 2 * labelPx)
   const r = clamp((0.21 * sidePx) / Math.sqrt(Math.max(4, count)), RADIUS_PX.min, RADIUS_PX.max)
   // A leader's flag stands above its node, and a badge hangs below.

@@ -16,6 +16,7 @@ const LABEL_SIZES = [
   [84, 1],
   [128, 1],
   [68, 2],
+  [76, 2],
   [84, 2],
   [100, 2],
   [84, 3],
@@ -25,7 +26,7 @@ const LABEL_SIZES = [
   [128, 4],
 ] as const
 /** A label that has this area beside its node does not move above or below it to grow further. */
-const AMPLE_AREA = 84 * 2
+const AMPLE_AREA = 76 * 2
 const GAP_PX = 2
 /** The spacing of the points by which a track or a line is tested. */
 const SAMPLE_PX = 6
