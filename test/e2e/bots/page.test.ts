@@ -20,7 +20,7 @@ describe.skipIf(isMissing('chromium'))('a cluster of bots', () => {
   const app = setUpApp('bots')
 
   test('gives a stale read in five presses, and none with the correct rules', { timeout: 300_000 }, async () => {
-    const invariant = invariantName(missions['replicated-log'], 'linearizable')
+    const invariant = invariantName(missions['replicated-log']!, 'linearizable')
     const page = await app.visit('/')
     await page.getByRole('link', { name: texts.title }).click()
     await list(page, texts.belief).selectOption('reads-alone')
