@@ -54,7 +54,8 @@ describe.skipIf(isMissing('chromium'))('a cluster of bots', () => {
   })
 
   test('shows a fault in every mission, and opens its replay', { timeout: 300_000 }, async () => {
-    const page = await app.visit('/bots#faults=none')
+    // From another mission with the same invariant, the first fault could go to the run that is being replaced.
+    const page = await app.visit(`/bots#mission=${Object.keys(missions)[0]}&faults=none`)
     for (const { id } of Object.values(missions)) {
       await list(page, texts.mission).selectOption(id)
       await page.locator('.fault-effects').waitFor({ state: 'detached' })

@@ -100,11 +100,9 @@ describe('a cluster of bots', () => {
     expect(bots.believers()).toEqual([bots.status().soleBeliever])
   })
 
-  test("lets a partition by hand expose a leader's misconception", async () => {
+  test("gives the leader a leader's misconception if only the user injects faults", async () => {
     const bots = await startBots({ ...RAFT, rules: 'commits-alone' })
-    await bots.runTo(15_000)
-    await bots.press(partition(['leaders-minority']))
-    await bots.runTo(90_000)
+    await bots.runTo(30_000)
     expect(bots.violated()).toContain('no-lost-commit')
   })
 
@@ -211,13 +209,13 @@ describe('a change of belief', () => {
 })
 
 describe('the comparison with an earlier run', () => {
-  const WRONG = { ...RAFT, rules: 'commits-alone' }
+  const WRONG = { ...RAFT, rules: 'reads-alone' }
 
   async function violate() {
     const bots = await startBots(WRONG)
     await bots.runTo(15_000)
     await bots.press(partition(['leaders-minority']))
-    await bots.runTo(90_000)
+    await bots.runTo(150_000)
     const { invariant, atMs } = bots.host.run.cluster.facts.find(fact => fact.kind === 'violated')!
     return { bots, atMs, earlier: { invariant, earlierAtMs: atMs, hadMisconception: true } }
   }
