@@ -121,7 +121,10 @@ describe.skipIf(isMissing('chromium'))('the lesson step "A cluster of bots"', ()
     const projector = await openTab()
     await partition(view)
     await partitionedPictureOf(projector).waitFor()
-    await view.context().addInitScript(() => Object.defineProperty(document, 'hidden', { value: true }))
+    // Later tests reuse the context, and a hidden page draws no stage.
+    await using _script = await view
+      .context()
+      .addInitScript(() => Object.defineProperty(document, 'hidden', { value: true }))
     const hidden = await openTab(viewUrl)
     await hidden.locator('.stage-twin').waitFor({ state: 'attached' })
     await hidden.getByRole('button', { name: viewTexts.projection.start }).waitFor()
