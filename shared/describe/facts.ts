@@ -46,7 +46,8 @@ function describeClockChange({ node, byMs, driftPpm }: FactOf<'clock-changed'>):
   return t.drifts[driftPpm < 0 ? 'slow' : 'fast']({ node, msPerSecond: Math.abs(driftPpm) / 1_000 })
 }
 
-function describeGeneric(fact: Fact, mission: Mission): string {
+/** Describes a fact without the mission's own text. A message then has its name, but not its contents. */
+export function describeGeneric(fact: Fact, mission: Mission): string {
   switch (fact.kind) {
     case 'asked':
       return t.waits({

@@ -1,10 +1,13 @@
 import type { ExposedCounts, FaultEffects } from '#shared/analysis/fault-effects.ts'
 import { describeFaultEffect } from '#shared/describe/fault-effects.ts'
 import type { FaultEffectText } from '#shared/describe/fault-effects.ts'
+import { messageName } from '#shared/describe/facts.ts'
 import { clockEffectOf } from '#shared/faults/effects.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts } from '#text/instructor-view'
 import { formatOffset } from './format-metric.ts'
+import type { ManualDrop } from './instructor-model.ts'
 import type { ObservedFault } from './observed-faults.ts'
 import type { ClusterObserver } from './observer.ts'
 
@@ -40,6 +43,12 @@ export const describeSkew = (observer: ClusterObserver, node: NodeId, nowMs: Sim
   observer.skewMs(node, nowMs) === 0
     ? null
     : texts.stage.clock({ offset: formatOffset(observer.offsetMs(node, nowMs)) })
+
+/** Returns a heading and a sentence for a message that was dropped by hand. */
+export function describeDrop({ atMs, message }: ManualDrop, mission: Mission): { label: string; sentence: string } {
+  const values = { atMs, name: messageName(mission, message.body), from: message.node, to: message.to }
+  return { label: texts.drop.label(values), sentence: texts.drop.sentence(values) }
+}
 
 /** Describes what a fault did in a live cluster or a replayed round. */
 export const describeEffectOf = (

@@ -18,7 +18,7 @@ import { createHistogram, percentileMs, recordDuration } from '#shared/sim/model
 import { isListed, watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
-import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
@@ -57,6 +57,13 @@ export interface InvariantStatusView {
 export interface MetricReading extends Pick<Metric, 'title' | 'unit' | 'objective'> {
   id: string
   value: number | null
+}
+
+/** A message that the instructor dropped by hand. `fact` is its `lost` fact. */
+export interface ManualDrop {
+  fact: FactNo
+  atMs: SimMs
+  message: FactOf<'sent'>
 }
 
 /** The instructor's view of one cluster, computed incrementally from its facts. */
@@ -98,6 +105,8 @@ export interface ObservedCluster {
   /** The incident that the instructor is reading. A notable one stays until they choose another. */
   readonly shownIncident: Highlight | null
   readonly faultEffects: FaultEffects
+  /** The oldest first. */
+  readonly drops: readonly ManualDrop[]
   /** The time of the first violation of safety, if any. */
   readonly firstUnsafeMs: SimMs | null
   /** Returns the 99th percentile of the served requests' latency, or null if none was served. */
@@ -257,6 +266,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
   /** Ring buffer, indexed by fact number. */
   const recentFacts: Fact[] = []
   const lastingFacts: Fact[] = []
+  const drops: ManualDrop[] = []
   const packer = new FactPacker()
   let nextFactNo = start.facts[0]?.n ?? 0
   let sentBadges = start.badges
@@ -276,6 +286,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     exposed: start.exposed,
     shownIncident: null,
     faultEffects: new FaultEffects(mission, nodes, seed),
+    drops,
     firstUnsafeMs: null,
     updateShownIncident(chosen) {
       const { incidents, shownIncident: shown } = observed
@@ -323,6 +334,10 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
         coverage.onFact(fact)
         observed.faultEffects.onFact(fact)
         foldMetrics(metrics, fact, mission)
+        if (fact.kind === 'lost' && fact.reason === 'caught') {
+          const message = observed.fact(fact.before[0] ?? -1)
+          if (message?.kind === 'sent') drops.push({ fact: fact.n, atMs: fact.atMs, message })
+        }
         recentFacts[fact.n % RECENT_FACTS_MAX] = fact
         if (LASTING_KINDS.has(fact.kind)) lastingFacts.push(fact)
         foldMissionMetrics(missionMetrics, fact)

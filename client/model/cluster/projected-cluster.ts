@@ -1,15 +1,18 @@
 // What an instructor view tells a projector view about a cluster. This module alone decides that, and passes on no
-// name, mistake, or mark of a bot or an idle student.
+// name, no student's decision, and no mark of a bot or an idle student.
 
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import { isAnsweredLate, isProven, isUntested } from '#shared/sim/model/incident.ts'
+import type { Highlight } from '#shared/sim/model/incident.ts'
 import { verdictOf } from '#shared/sim/model/results.ts'
 import type { FaultCounts, Verdict } from '#shared/sim/model/results.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import { groupBy } from '#shared/util/group-by.ts'
-import type { ObservedCluster } from './instructor-model.ts'
+import type { ManualDrop, ObservedCluster } from './instructor-model.ts'
+import { lastEventOf } from './last-event.ts'
 
 /** What the page that projects a cluster says about it. */
 export interface ClusterCaption {
@@ -29,12 +32,25 @@ export interface ClusterSetup {
   clockOffsetsMs: readonly number[]
 }
 
+/** A violated invariant, and what its incident says about the cause, short of the node. */
+export interface ProjectedViolation {
+  invariant: string
+  /** A class round has none. */
+  fact?: FactOf<'violated'>
+  /** Whether it is traced to a node's departure from the protocol. */
+  isDeparture: boolean
+  /** The start of the fault that the incident cites, or the drop by hand. */
+  fault: FactNo | ManualDrop | null
+  /** Whether no harm in the cluster is traced to any fault. */
+  isFaultless: boolean
+}
+
 export interface SafetyStatus {
   verdict: Verdict
   heldCount: number
   untestedCount: number
-  /** One for each violated invariant: safety before liveness, and then the newest. A class round has no `fact`. */
-  violations: readonly { invariant: string; fact?: FactOf<'violated'> }[]
+  /** One for each violated invariant: safety before liveness, and then the newest. */
+  violations: readonly ProjectedViolation[]
 }
 
 export interface ClusterState {
@@ -46,6 +62,10 @@ export interface ClusterState {
   safety: SafetyStatus
   /** The newest running fault, or else the one that ended last. */
   latestFault: { start: FactNo; counts: FaultCounts } | null
+  /** The last message that was dropped by hand, unless a fault has started since. */
+  latestDrop: ManualDrop | null
+  /** What happened last, while time is stopped. */
+  lastEvent: Fact | null
 }
 
 /** A cluster on the projector. An update appends to `facts`, and replaces this object and its `state`. */
@@ -80,15 +100,56 @@ export function safetyStatusOf(cluster: ObservedCluster, nowMs: SimMs, { isClass
     verdict: verdictOf({ safety }),
     heldCount: states.filter(state => state === 'kept').length,
     untestedCount: states.filter(state => state === 'untried' || state === 'due').length,
-    violations: violations.map(fact => ({ invariant: fact.invariant, ...(!isClassRound && { fact }) })),
+    violations: violations.map(fact => projectViolation(cluster, fact, isClassRound)),
   }
 }
 
+function projectViolation(
+  cluster: ObservedCluster,
+  first: FactOf<'violated'>,
+  isClassRound: boolean,
+): ProjectedViolation {
+  const { invariant } = first
+  const incidents = cluster.incidents.filter(incident => !isUntested(incident))
+  // A violation that is printed with its time and values must be the very one that the incident explains.
+  const incident = incidents.find(({ violation, invariants }) =>
+    isClassRound ? invariants.includes(invariant) : violation?.invariant === invariant,
+  )
+  return {
+    invariant,
+    ...(!isClassRound && { fact: incident?.violation ?? first }),
+    isDeparture: incident !== undefined && isProven(incident) && !isAnsweredLate(incident),
+    fault: incident === undefined ? null : citedFaultOf(cluster, incident),
+    isFaultless: Object.keys(cluster.exposed).length === 0 && incidents.every(({ fault }) => fault === null),
+  }
+}
+
+function citedFaultOf({ drops }: ObservedCluster, { fault }: Highlight): ProjectedViolation['fault'] {
+  if (fault === null) return null
+  if (fault.start !== null) return fault.start.n
+  return drops.find(({ message }) => 'message' in fault && message.n === fault.message.n) ?? null
+}
+
 /** Returns the fault that the projector view reports on. A plan's adversary fills the round, and is left out. */
-export function latestFaultOf({ observer, faultEffects }: ObservedCluster): ClusterState['latestFault'] {
+function latestFaultOf({ observer, faultEffects }: ObservedCluster): ClusterState['latestFault'] {
   const faults = observer.faults.filter(fault => !isPlannedAdversary(fault))
   const latest =
     faults.findLast(({ endedMs }) => endedMs === null) ??
     faults.toSorted((a, b) => (a.endedMs ?? 0) - (b.endedMs ?? 0)).at(-1)
   return latest === undefined ? null : { start: latest.fact, counts: faultEffects.countsOf(latest.fact) }
+}
+
+/** Returns what the footer reports. Of a class round's events, it gets only those that the stage draws. */
+export function newsOf(
+  cluster: ObservedCluster,
+  speed: number,
+  { isClassRound }: ClusterCaption,
+): Pick<ClusterState, 'latestFault' | 'latestDrop' | 'lastEvent'> {
+  const drop = cluster.drops.at(-1)
+  const isLatest = drop !== undefined && cluster.observer.faults.every(({ fact }) => fact < drop.fact)
+  return {
+    latestFault: latestFaultOf(cluster),
+    latestDrop: isLatest ? drop : null,
+    lastEvent: speed === 0 ? lastEventOf(cluster, isClassRound ? 'drawn' : 'all') : null,
+  }
 }

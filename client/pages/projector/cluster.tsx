@@ -2,8 +2,6 @@
 
 import { useMemo } from 'preact/hooks'
 import type { ReadonlySignal } from '@preact/signals'
-import { describeViolation } from '#shared/describe/facts.ts'
-import { describeFaultEffect } from '#shared/describe/fault-effects.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -17,16 +15,16 @@ import { getMissionIfLoaded } from '../../loader/missions.ts'
 import { createClusterClock } from '../../model/cluster/cluster-clock.ts'
 import { describeSkew } from '../../model/cluster/fault-state.ts'
 import { createClusterObserver, PACKET_RETENTION_MS } from '../../model/cluster/observer.ts'
-import type { ClusterObserver, SceneOptions } from '../../model/cluster/observer.ts'
+import type { SceneOptions } from '../../model/cluster/observer.ts'
 import type {
   ClusterSetup,
   ClusterState,
   ProjectedCluster,
   SafetyStatus,
 } from '../../model/cluster/projected-cluster.ts'
-import { toStageFault } from '../../model/cluster/stage-fault.ts'
 import type { StageScene } from '../../phaser/scene.ts'
 import { classTimeMs } from '../../room/class-time.ts'
+import { describeLastEvent, describeSituation, labelOfDrop } from './cluster-text.ts'
 import { Screen } from './screen.tsx'
 import './projector.css'
 import './cluster.css'
@@ -64,12 +62,15 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
   const { observer, sceneOf } = useMemo(() => observe(mission, setup), [setup])
   const scene = sceneOf(read())
   const { title, classCode, isClassRound } = state.caption
-  const [violation] = state.safety.violations
   const faults = scene.faults.toSorted((a, b) => Number(a.mark === 'none') - Number(b.mark === 'none'))
   return (
     <Screen
       class={faults.some(({ mark }) => mark !== 'none') ? 'projector-cluster has-fault' : 'projector-cluster'}
-      title={faults.length === 0 ? texts.noFault : faults.map(({ label }) => label).join(' · ')}
+      title={
+        faults.length === 0
+          ? (labelOfDrop(mission, state) ?? texts.noFault)
+          : faults.map(({ label }) => label).join(' · ')
+      }
       subtitle={title}
       aside={
         <span class="projector-timer">
@@ -78,10 +79,12 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
       }
       footer={
         <>
-          <p>
-            <b role="status">{state.speed === 0 && texts.paused}</b> {violation && explainViolation(mission, violation)}{' '}
-            {describeLatestFault(observer, setup, state)}
-          </p>
+          <div>
+            <p>{describeSituation({ mission, observer, nodes: setup.nodes }, state)}</p>
+            <p role="status">
+              <b>{state.speed === 0 && texts.paused}</b> {describeLastEvent(mission, state)}
+            </p>
+          </div>
           {classCode !== null && (
             <p>
               {texts.code} <b class="mono">{formatClassCode(classCode)}</b>
@@ -126,32 +129,6 @@ function observe(mission: Mission, { nodes, clockOffsetsMs }: ClusterSetup) {
     return { ...observer.sceneAt(clock.at(wallMs), state.badges, applied.options), key, quorumSize: undefined }
   }
   return { observer, sceneOf }
-}
-
-/** Explains a violation by its fact or, in a class round, by the invariant's rule. */
-function explainViolation(mission: Mission, { invariant, fact }: SafetyStatus['violations'][number]): string {
-  if (fact !== undefined) return texts.at({ atMs: fact.atMs, sentence: describeViolation(fact, mission) })
-  return texts.rule({ statement: mission.scoring.invariants[invariant]?.statement ?? '' })
-}
-
-/** Says when the latest fault ran and, unless a violation takes the room, what happened during it. */
-function describeLatestFault(observer: ClusterObserver, { nodes }: ClusterSetup, state: ClusterState): string {
-  const fault = observer.faults.find(({ fact }) => fact === state.latestFault?.start)
-  if (fault === undefined || state.latestFault === null) return ''
-  const { counts } = state.latestFault
-  const { label } = toStageFault(fault, nodes)
-  const { startedMs, endedMs } = fault
-  const period = endedMs === null ? texts.since({ label, startedMs }) : texts.ended({ label, startedMs, endedMs })
-  // The heading names a running fault. Beside a violation, it would read as its cause.
-  if (state.safety.violations.length > 0) return endedMs === null ? '' : texts.latest({ period })
-  const withoutRequests = { ...counts, requests: { open: 0, answered: 0, served: 0 } }
-  return [
-    period,
-    describeFaultEffect(withoutRequests, { exposed: 0, actsOnNodes: fault.nodes.length > 0 }).counts,
-    counts.requests.open > 0 && texts.served(counts.requests),
-  ]
-    .filter(Boolean)
-    .join(' ')
 }
 
 /** Gives the verdict, and names the first violated invariant, or else counts those that held. */

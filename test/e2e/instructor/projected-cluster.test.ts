@@ -105,6 +105,7 @@ describe.skipIf(isMissing('headless'))('a projected cluster', () => {
     await projector.locator('.projector-safety.is-violated', { hasText: name }).waitFor()
     await projector.locator('.projector-cluster > footer').getByText(statement).waitFor()
     await view.locator('.live-incident', { hasText: 'Node A' }).waitFor()
+    await projector.getByText(projectorText.cluster.departure).waitFor()
     await waitForStage(projector)
     const names = new RegExp(`Student \\d|${instructor.lobby.clusters[0]!.name}`)
     const blame = /mistake|\bbots?\b|\bidle\b|risky/i

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as projectorText } from '#text/projector'
-import { startRound } from '../../server/harness/classroom.ts'
+import { factsOf, startRound } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { openPausedRound } from '../instructor/steps.ts'
@@ -148,6 +148,40 @@ describe('Show on projector', () => {
     await view.advance(5_000)
     await site.clock.advance(500)
     await expect.poll(status).not.toBe(before)
+  })
+
+  /** Projects a paused round of Heartbeats, in which the first heartbeats are in flight. */
+  async function openHeartbeats() {
+    const round = await openPausedRound(site, 0, 'heartbeat')
+    await round.command({ kind: 'step', cluster: 0 })
+    await project(round.view)
+    await round.view.find(`.one-screen ${HEADING}`, noFault)
+    return round
+  }
+
+  test('says what each press of Next event did, as the stage does', async () => {
+    const { view, instructor } = await openHeartbeats()
+    const factCount = factsOf(instructor, 0).length
+    await view.click('button', viewText.projection.nextEvent, '.one-screen')
+    await expect.poll(() => factsOf(instructor, 0).length).toBeGreaterThan(factCount)
+    const { node, from } = factsOf(instructor, 0).findLast(fact => fact.kind === 'delivered')!
+    await view.find('.projector-cluster footer', `Last event: Node ${node} receives “heartbeat” from ${from}.`)
+    await view.press('w')
+    await view.find('.stage-event', `Last event: Node ${node} receives heartbeat 1 from ${from}.`)
+  })
+
+  test('records a message that was dropped by hand until a newer fault, and the panel keeps it', async () => {
+    const { view, instructor, command } = await openHeartbeats()
+    const { message, node, to } = factsOf(instructor, 0).findLast(fact => fact.kind === 'sent')!
+    await command({ kind: 'drop-message', cluster: 0, message, copy: 0 })
+    const record = `At 0:00, the “heartbeat” message from ${node} to ${to} was dropped by hand.`
+    await view.find(HEADING, `Dropped: “heartbeat” from ${node} to ${to}`)
+    await view.find('.projector-cluster footer', record)
+    await view.click('button', 'Partition', '.one-screen-faults')
+    await view.find(HEADING, 'Partition')
+    expect(view.text()).not.toContain(record)
+    await view.press('w')
+    await view.find('.fault-effects', record)
   })
 
   test('is offered beside Pause in a round without planned faults, and not in one with them', async () => {

@@ -1,6 +1,7 @@
 import { computed } from '@preact/signals'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
+import { describeFact } from '#shared/describe/facts.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
@@ -9,6 +10,7 @@ import { Button, Stage } from '../../../components/index.ts'
 import { ReplicaTable } from '../../../components/stage/replica-table.tsx'
 import { describeSkew } from '../../../model/cluster/fault-state.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
+import { lastEventOf } from '../../../model/cluster/last-event.ts'
 import type { SceneOptions } from '../../../model/cluster/observer.ts'
 import { playSound } from '../../../sound/index.ts'
 import type { FaultPreview, StageScene } from '../../../phaser/scene.ts'
@@ -101,14 +103,15 @@ export function ClusterStage(props: ClusterStageProps) {
     <div class={isShort ? 'stage-box is-short' : 'stage-box'} ref={box} inert={isCovered}>
       <div class="stage-head" inert={tool?.kind === 'partition'}>
         {botLabels?.status ?? <StageStatus session={session} lobby={lobby} cluster={cluster} />}
-        {isAdvanced.value && botLabels === undefined && lobby.paused && draggedSide === null ? (
+        {draggedSide === null ? (
+          <StageNote {...props} />
+        ) : (
+          <p class="stage-hint is-dragging">{texts.cut.release({ side: draggedSide, where })}</p>
+        )}
+        {isAdvanced.value && botLabels === undefined && lobby.paused && draggedSide === null && (
           <Button icon="step" onClick={() => stepToNextEvent(session)}>
             {texts.bar.step}
           </Button>
-        ) : (
-          <p class={draggedSide === null ? 'stage-hint' : 'stage-hint is-dragging'}>
-            {draggedSide === null ? texts.stage.hint : texts.cut.release({ side: draggedSide, where })}
-          </p>
         )}
         <ProjectButton session={session} lobby={lobby} />
       </div>
@@ -179,6 +182,19 @@ function StageStatus({ session, lobby, cluster }: ClusterProps) {
         {texts.stage.intoRound}
       </span>
       {lobby.paused && <b>{lobby.pauseReason ? formatReason(lobby.pauseReason) : texts.stage.paused}</b>}
+    </p>
+  )
+}
+
+/** Says what happened last in a paused cluster, and otherwise how to use the stage until the run is over. */
+function StageNote({ session, lobby, cluster, mission }: ClusterStageProps) {
+  subscribeToClusters(session)
+  if (lobby.phase !== 'round') return null
+  const event = lobby.paused ? lastEventOf(cluster, 'all') : null
+  if (event === null) return <p class="stage-hint">{texts.stage.hint}</p>
+  return (
+    <p class="stage-event" role="status">
+      {texts.stage.lastEvent({ sentence: describeFact(event, mission) })}
     </p>
   )
 }

@@ -13,10 +13,10 @@ import { startFault } from '../faults/fault-commands.ts'
 import { projectedCluster, toggleProjection } from '../state/projection.ts'
 import { requireRound, selectedCluster, selectionKeys, subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
-import { pauseAction, stepToNextEvent } from './time-controls.tsx'
+import { pauseAction, SpeedMenu, stepToNextEvent } from './time-controls.tsx'
 import '../lesson/one-screen.css'
 
-/** Offers the four quick faults and Heal all, and binds the keys that step and that choose a cluster. */
+/** Offers the quick faults, Heal all, and the speed or else the next event. Keys step and choose a cluster. */
 export function ClusterControls({ session, lobby }: SessionProps) {
   subscribeToClusters(session)
   useKeyActions({
@@ -26,19 +26,28 @@ export function ClusterControls({ session, lobby }: SessionProps) {
   const cluster = selectedCluster(session)
   if (cluster === null) return null
   return (
-    <div class="one-screen-faults" role="group" aria-label={texts.faults.head}>
-      {quickFaultsFor(cluster).map(({ request, description }) => (
-        <Button
-          key={request.type}
-          kind="quiet"
-          title={description}
-          onClick={() => void startFault(session, cluster, request)}
-        >
-          {faultTitle(request.type)}
+    <>
+      <div class="one-screen-faults" role="group" aria-label={texts.faults.head}>
+        {quickFaultsFor(cluster).map(({ request, description }) => (
+          <Button
+            key={request.type}
+            kind="quiet"
+            title={description}
+            onClick={() => void startFault(session, cluster, request)}
+          >
+            {faultTitle(request.type)}
+          </Button>
+        ))}
+        <HealAllButton session={session} cluster={cluster} kind="quiet" />
+      </div>
+      {lobby.paused ? (
+        <Button kind="quiet" icon="step" onClick={() => stepToNextEvent(session)}>
+          {texts.projection.nextEvent}
         </Button>
-      ))}
-      <HealAllButton session={session} cluster={cluster} kind="quiet" />
-    </div>
+      ) : (
+        lobby.phase === 'round' && <SpeedMenu session={session} lobby={lobby} />
+      )}
+    </>
   )
 }
 

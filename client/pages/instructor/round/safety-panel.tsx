@@ -112,13 +112,13 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
           <span class="link">{texts.newest({ atMs: newest.decision.atMs })}</span> {incidentTitle(newest, mission)}
         </button>
       )}
-      <FaultEffectList title={texts.faults} faults={faults.current} cluster={cluster} />
+      <FaultEffectList title={texts.faults} faults={faults.current} cluster={cluster} mission={mission} />
       {list(
         texts.invariants,
         statuses.filter(item => !isLiveness(item)),
       )}
       {list(texts.liveness, statuses.filter(isLiveness))}
-      <FaultEffectList title={texts.earlierFaults} faults={faults.earlier} cluster={cluster} />
+      <FaultEffectList title={texts.earlierFaults} faults={faults.earlier} cluster={cluster} mission={mission} />
       <div class="safety-footer">
         {hasMoreBelow && (
           <button type="button" class="safety-more" onClick={scrollDown}>

@@ -7,7 +7,7 @@ import { SERVICE_INTERVAL_MS } from '#shared/analysis/class-service.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { guardedEffect } from '../../../boot/report-errors.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { latestFaultOf, projectedFactsOf, safetyStatusOf } from '../../../model/cluster/projected-cluster.ts'
+import { newsOf, projectedFactsOf, safetyStatusOf } from '../../../model/cluster/projected-cluster.ts'
 import type { ClusterCaption, ProjectedCluster } from '../../../model/cluster/projected-cluster.ts'
 import { Projection } from '../../../model/replay/projection.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
@@ -91,7 +91,7 @@ function forwardSelectedCluster(): () => void {
     const facts = previous?.facts ?? []
     facts.push(...added)
     const safety = isHeld && previous !== null ? previous.state.safety : safetyStatusOf(cluster, nowMs, caption)
-    const state = { caption, nowMs, speed: view.speed, badges, safety, latestFault: latestFaultOf(cluster) }
+    const state = { caption, nowMs, speed: view.speed, badges, safety, ...newsOf(cluster, view.speed, caption) }
     const projected = { setup, facts, state }
     projectedCluster.value = projected
     projection.publishCluster(projected, added)

@@ -3,7 +3,9 @@ import { createTargetContext, dependsOnLeader } from '#shared/chaos/selectors.ts
 import { createClusterClock, EXTRAPOLATION_MS_MAX } from '#client/model/cluster/cluster-clock.ts'
 import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
-import { safetyStatusOf } from '#client/model/cluster/projected-cluster.ts'
+import { lastEventOf } from '#client/model/cluster/last-event.ts'
+import { newsOf, safetyStatusOf } from '#client/model/cluster/projected-cluster.ts'
+import { describeSituation } from '#client/pages/projector/cluster-text.ts'
 import { formatInvariantStatus } from '#client/model/cluster/format-metric.ts'
 import {
   allowedDurations,
@@ -21,6 +23,8 @@ import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
+import type { Highlight } from '#shared/sim/model/incident.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -74,6 +78,43 @@ function roundWithViolation(): Fact[] {
   }
   throw new Error('no seed below 60 breaks an invariant')
 }
+
+describe("a violation on a class's projector", () => {
+  const facts = simulate(1)
+  const start = facts.filter(fact => fact.kind === 'fault-started').find(({ type }) => type === 'crash')!
+  const crash = { effect: 'crash', start, node: start.nodes[0]!, atMs: start.atMs, endMs: null } as const
+  const violation = { ...incidentAt(300_000).violation!, n: facts.length }
+  const suspected = { ...incidentAt(300_000), violation, node: 'B', mistake: { severity: 'unsafe' } as Mistake }
+  const proven: Highlight = { ...suspected, proof: { kind: 'witness', fact: violation.n } }
+
+  test.each([
+    ['no fault', proven, 'A node departed from the protocol. No fault is known to have played a part.'],
+    [
+      'the fault that its incident cites',
+      { ...proven, fault: crash },
+      `A node departed from the protocol. The fault “Crash: ${crash.node}” played a part.`,
+    ],
+    ['nothing before the fork has run', { ...suspected, fault: crash }, 'No fault is known to have played a part.'],
+  ])('blames %s', (_name, incident, cause) => {
+    const model = openModel([...facts, violation])
+    model.applyResult({ cluster: 0, result: INITIAL_RESULT, incidents: [incident] })
+    const cluster = model.clusters[0]!
+    const caption = { classCode: null, isClassRound: true }
+    const safety = safetyStatusOf(cluster, 0, caption)
+    const state = { caption, nowMs: 0, speed: 0, badges: [], safety, ...newsOf(cluster, 0, caption) }
+    expect(describeSituation({ mission: election, observer: cluster.observer, nodes: ids }, state)).toBe(
+      `Invariant: “${election.scoring.invariants['one-vote']!.statement}” ${cause}`,
+    )
+  })
+})
+
+test("the last event is a node's decision, but on a class's projector the message that it received", () => {
+  const facts = simulate(1)
+  const decision = facts.find(({ kind, n }) => kind === 'acted' && facts[n - 1]?.kind === 'delivered')!
+  const cluster = openModel(facts.slice(0, decision.n + 1)).clusters[0]!
+  expect(lastEventOf(cluster, 'all')?.n).toBe(decision.n)
+  expect(newsOf(cluster, 0, { classCode: null, isClassRound: true }).lastEvent?.n).toBe(decision.n - 1)
+})
 
 describe('InstructorModel', () => {
   test('gives the same state for one snapshot and for incremental facts', () => {
