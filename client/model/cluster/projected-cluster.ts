@@ -41,7 +41,7 @@ export interface ProjectedViolation {
   isDeparture: boolean
   /** The start of the fault that the incident cites, or the drop by hand. */
   fault: FactNo | ManualDrop | null
-  /** Whether no harm in the cluster is traced to any fault. */
+  /** Whether no incident of the cluster cites a fault. */
   isFaultless: boolean
 }
 
@@ -110,14 +110,16 @@ function projectViolation(
   isClassRound: boolean,
 ): ProjectedViolation {
   const { invariant } = first
-  const incidents = cluster.incidents.filter(incident => !isUntested(incident))
-  // A violation that is printed with its time and values must be the very one that the incident explains.
-  const incident = incidents.find(({ violation, invariants }) =>
-    isClassRound ? invariants.includes(invariant) : violation?.invariant === invariant,
+  const { incidents } = cluster
+  // A violation that is printed with its time and values must be one that the incident explains.
+  const explains = ({ violation }: Highlight): boolean =>
+    violation?.invariant === invariant || violation?.atMs === first.atMs
+  const incident = incidents.find(
+    other => other.invariants.includes(invariant) && !isUntested(other) && (isClassRound || explains(other)),
   )
   return {
     invariant,
-    ...(!isClassRound && { fact: incident?.violation ?? first }),
+    ...(!isClassRound && { fact: incident?.violation?.invariant === invariant ? incident.violation : first }),
     isDeparture: incident !== undefined && isProven(incident) && !isAnsweredLate(incident),
     fault: incident === undefined ? null : citedFaultOf(cluster, incident),
     isFaultless: Object.keys(cluster.exposed).length === 0 && incidents.every(({ fault }) => fault === null),

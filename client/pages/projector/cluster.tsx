@@ -69,7 +69,7 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
       title={
         faults.length === 0
           ? (labelOfDrop(mission, state) ?? texts.noFault)
-          : faults.map(({ label }) => label).join(' · ')
+          : [...new Set(faults.map(({ label }) => label))].join(' · ')
       }
       subtitle={title}
       aside={

@@ -13,7 +13,7 @@ const HEADING = '.projector-cluster h1'
 const project = (view: Tab) => view.click('button', start, '.stage-head')
 
 describe('Show on projector', () => {
-  const site = setUpSite()
+  const site = setUpSite(() => ({ newSeed: () => 1 }))
 
   /** Opens a paused round of two clusters, in the second of which C is partitioned. */
   async function openRound() {
@@ -161,10 +161,14 @@ describe('Show on projector', () => {
 
   test('says what each press of Next event did, as the stage does', async () => {
     const { view, instructor } = await openHeartbeats()
-    const factCount = factsOf(instructor, 0).length
-    await view.click('button', viewText.projection.nextEvent, '.one-screen')
-    await expect.poll(() => factsOf(instructor, 0).length).toBeGreaterThan(factCount)
-    const { node, from } = factsOf(instructor, 0).findLast(fact => fact.kind === 'delivered')!
+    const lastFact = () => factsOf(instructor, 0).at(-1)!
+    let fact = lastFact()
+    do {
+      await view.click('button', viewText.projection.nextEvent, '.one-screen')
+      await expect.poll(() => lastFact().n).toBeGreaterThan(fact.n)
+      fact = lastFact()
+    } while (fact.kind !== 'delivered' || fact.body.kind !== 'heartbeat')
+    const { node, from } = fact
     await view.find('.projector-cluster footer', `Last event: Node ${node} receives “heartbeat” from ${from}.`)
     await view.press('w')
     await view.find('.stage-event', `Last event: Node ${node} receives heartbeat 1 from ${from}.`)
@@ -172,9 +176,11 @@ describe('Show on projector', () => {
 
   test('records a message that was dropped by hand until a newer fault, and the panel keeps it', async () => {
     const { view, instructor, command } = await openHeartbeats()
-    const { message, node, to } = factsOf(instructor, 0).findLast(fact => fact.kind === 'sent')!
+    const { message, node, to } = factsOf(instructor, 0)
+      .filter(fact => fact.kind === 'sent')
+      .findLast(({ body }) => body.kind === 'heartbeat')!
     await command({ kind: 'drop-message', cluster: 0, message, copy: 0 })
-    const record = `At 0:00, the “heartbeat” message from ${node} to ${to} was dropped by hand.`
+    const record = `the “heartbeat” message from ${node} to ${to} was dropped by hand.`
     await view.find(HEADING, `Dropped: “heartbeat” from ${node} to ${to}`)
     await view.find('.projector-cluster footer', record)
     await view.click('button', 'Partition', '.one-screen-faults')

@@ -190,7 +190,8 @@ function StageStatus({ session, lobby, cluster }: ClusterProps) {
 function StageNote({ session, lobby, cluster, mission }: ClusterStageProps) {
   subscribeToClusters(session)
   if (lobby.phase !== 'round') return null
-  const event = lobby.paused ? lastEventOf(cluster, 'all') : null
+  // The reason for a pause needs the room.
+  const event = lobby.paused && !lobby.pauseReason ? lastEventOf(cluster, 'all') : null
   if (event === null) return <p class="stage-hint">{texts.stage.hint}</p>
   return (
     <p class="stage-event" role="status">

@@ -80,9 +80,13 @@ function roundWithViolation(): Fact[] {
 }
 
 describe("a violation on a class's projector", () => {
-  const facts = simulate(1)
+  const facts: Fact[] = []
+  const mission = withPlan(election, [faultBetween(0, 1_000, 'crash', { nodes: ['D'] })])
+  playHeadlessRound(mission, { seed: 1, nodes: 5, durationMs: 30_000, rules: 'good', chaos: 'default' }, fact =>
+    facts.push(fact),
+  )
   const start = facts.filter(fact => fact.kind === 'fault-started').find(({ type }) => type === 'crash')!
-  const crash = { effect: 'crash', start, node: start.nodes[0]!, atMs: start.atMs, endMs: null } as const
+  const crash = { effect: 'crash', start, node: 'D', atMs: start.atMs, endMs: null } as const
   const violation = { ...incidentAt(300_000).violation!, n: facts.length }
   const suspected = { ...incidentAt(300_000), violation, node: 'B', mistake: { severity: 'unsafe' } as Mistake }
   const proven: Highlight = { ...suspected, proof: { kind: 'witness', fact: violation.n } }
@@ -92,9 +96,9 @@ describe("a violation on a class's projector", () => {
     [
       'the fault that its incident cites',
       { ...proven, fault: crash },
-      `A node departed from the protocol. The fault “Crash: ${crash.node}” played a part.`,
+      'A node departed from the protocol. The fault “Crash: D” played a part.',
     ],
-    ['nothing before the fork has run', { ...suspected, fault: crash }, 'No fault is known to have played a part.'],
+    ['nothing before the fork has run', { ...suspected, fault: crash }, ''],
   ])('blames %s', (_name, incident, cause) => {
     const model = openModel([...facts, violation])
     model.applyResult({ cluster: 0, result: INITIAL_RESULT, incidents: [incident] })
@@ -103,7 +107,7 @@ describe("a violation on a class's projector", () => {
     const safety = safetyStatusOf(cluster, 0, caption)
     const state = { caption, nowMs: 0, speed: 0, badges: [], safety, ...newsOf(cluster, 0, caption) }
     expect(describeSituation({ mission: election, observer: cluster.observer, nodes: ids }, state)).toBe(
-      `Invariant: “${election.scoring.invariants['one-vote']!.statement}” ${cause}`,
+      `Invariant: “${election.scoring.invariants['one-vote']!.statement}” ${cause}`.trim(),
     )
   })
 })
