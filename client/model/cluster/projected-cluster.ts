@@ -4,7 +4,7 @@
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import { isAnsweredLate, isProven, isUntested } from '#shared/sim/model/incident.ts'
+import { isAnsweredLate, isUntested } from '#shared/sim/model/incident.ts'
 import type { Highlight } from '#shared/sim/model/incident.ts'
 import { verdictOf } from '#shared/sim/model/results.ts'
 import type { FaultCounts, Verdict } from '#shared/sim/model/results.ts'
@@ -37,9 +37,9 @@ export interface ProjectedViolation {
   invariant: string
   /** A class round has none. */
   fact?: FactOf<'violated'>
-  /** Whether it is traced to a node's departure from the protocol. */
+  /** Whether its incident begins with a node's departure from the protocol. */
   isDeparture: boolean
-  /** The start of the fault that the incident cites, or the drop by hand. */
+  /** The start of the fault that the incident cites, or the drop by hand. Null until the harm is traced. */
   fault: FactNo | ManualDrop | null
   /** Whether no incident of the cluster cites a fault. */
   isFaultless: boolean
@@ -114,14 +114,12 @@ function projectViolation(
   // A violation that is printed with its time and values must be one that the incident explains.
   const explains = ({ violation }: Highlight): boolean =>
     violation?.invariant === invariant || violation?.atMs === first.atMs
-  const incident = incidents.find(
-    other => other.invariants.includes(invariant) && !isUntested(other) && (isClassRound || explains(other)),
-  )
+  const incident = incidents.find(other => other.invariants.includes(invariant) && (isClassRound || explains(other)))
   return {
     invariant,
     ...(!isClassRound && { fact: incident?.violation?.invariant === invariant ? incident.violation : first }),
-    isDeparture: incident !== undefined && isProven(incident) && !isAnsweredLate(incident),
-    fault: incident === undefined ? null : citedFaultOf(cluster, incident),
+    isDeparture: incident !== undefined && incident.mistake !== null && !isAnsweredLate(incident),
+    fault: incident === undefined || isUntested(incident) ? null : citedFaultOf(cluster, incident),
     isFaultless: Object.keys(cluster.exposed).length === 0 && incidents.every(({ fault }) => fault === null),
   }
 }

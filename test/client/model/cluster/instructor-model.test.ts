@@ -92,13 +92,9 @@ describe("a violation on a class's projector", () => {
   const proven: Highlight = { ...suspected, proof: { kind: 'witness', fact: violation.n } }
 
   test.each([
-    ['no fault', proven, 'A node departed from the protocol. No fault is known to have played a part.'],
-    [
-      'the fault that its incident cites',
-      { ...proven, fault: crash },
-      'A node departed from the protocol. The fault “Crash: D” played a part.',
-    ],
-    ['nothing before the fork has run', { ...suspected, fault: crash }, ''],
+    ['no fault', proven, 'No fault is known to have played a part.'],
+    ['the fault that its incident cites', { ...proven, fault: crash }, 'The fault “Crash: D” played a part.'],
+    ['no fault before the fork has run', { ...suspected, fault: crash }, ''],
   ])('blames %s', (_name, incident, cause) => {
     const model = openModel([...facts, violation])
     model.applyResult({ cluster: 0, result: INITIAL_RESULT, incidents: [incident] })
@@ -107,7 +103,7 @@ describe("a violation on a class's projector", () => {
     const safety = safetyStatusOf(cluster, 0, caption)
     const state = { caption, nowMs: 0, speed: 0, badges: [], safety, ...newsOf(cluster, 0, caption) }
     expect(describeSituation({ mission: election, observer: cluster.observer, nodes: ids }, state)).toBe(
-      `Invariant: “${election.scoring.invariants['one-vote']!.statement}” ${cause}`.trim(),
+      `Invariant: “${election.scoring.invariants['one-vote']!.statement}” Before the violation, a node departed from the protocol. ${cause}`.trim(),
     )
   })
 })
