@@ -142,7 +142,8 @@ describe.skipIf(isMissing('headless'))('a projected cluster', () => {
     const text = 'That is all'
     await expectOk(instructor.command({ kind: 'message', text, student: null }))
     await student.getByText(text).first().waitFor()
-    const sinceProjection = frames.filter(frame => !frame.includes(text))
+    // The page's own pings are answered at any time.
+    const sinceProjection = frames.filter(frame => !frame.includes(text) && !frame.includes('pong'))
     expect(sinceProjection.map(frame => frame.toString('latin1'))).toEqual([expect.stringMatching(/^.{1,8}$/s)])
   })
 
