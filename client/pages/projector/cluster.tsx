@@ -4,6 +4,7 @@ import { useMemo } from 'preact/hooks'
 import type { ReadonlySignal } from '@preact/signals'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { formatClock } from '#shared/i18n/format.ts'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as all } from '#text/projector'
 import { texts as resultTexts } from '#text/results'
@@ -74,7 +75,8 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
       subtitle={title}
       aside={
         <span class="projector-timer">
-          {isClassRound && <small>{texts.oneCluster}</small>} <b role="timer">{formatClock(scene.nowMs, 'm:ss')}</b>
+          {isClassRound && <small>{texts.oneCluster({ mission: topicHeading(mission.id).name })}</small>}{' '}
+          <b role="timer">{formatClock(scene.nowMs, 'm:ss')}</b>
         </span>
       }
       footer={
