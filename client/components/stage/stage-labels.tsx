@@ -56,7 +56,8 @@ export function StageLabels({ scene, quorums, layout, zoom }: StageLabelsProps) 
 
 /** Sends a ring out from a node whose role has changed, and a smaller one from its badge if only that has. */
 function Flash({ node, position: { r } }: { node: StageNode; position: NodePosition }) {
-  const role = `${node.fill} ${node.isLeader}`
+  // In several missions a partly filled node is only busy, which changes all the time. A candidate has a new term.
+  const role = `${node.fill === 'full'} ${node.isLeader}`
   const last = useRef({ role, badge: node.badge, changes: 0, kind: '' })
   if (role !== last.current.role || node.badge !== last.current.badge) {
     const kind = role === last.current.role ? 'badge' : 'role'

@@ -129,7 +129,7 @@ export function Stage(props: StageProps) {
 
   return (
     <section class={canDraw ? 'stage is-drawable' : 'stage'} aria-label={label} aria-busy={isLoading}>
-      <div class="stage-picture" aria-hidden="true">
+      <div class={props.sparesProcessor ? 'stage-picture is-sparing' : 'stage-picture'} aria-hidden="true">
         <div
           class="stage-container"
           ref={container}

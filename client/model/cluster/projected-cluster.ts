@@ -20,6 +20,8 @@ export interface ClusterCaption {
   classCode: string | null
   /** Whether students play the cluster. A violation then names no node. */
   isClassRound: boolean
+  /** As in `StageOptions`. */
+  sparesProcessor?: boolean
   title?: string
   /** Added to the nodes' labels, such as "traitor". */
   notes?: { readonly [node: NodeId]: string }

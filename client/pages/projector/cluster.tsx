@@ -95,7 +95,13 @@ function Picture({ mission, cluster: { setup, state }, read }: PictureProps) {
         </>
       }
     >
-      <Stage theme="light" label={texts.label} scene={() => sceneOf(read())} revision={state} />
+      <Stage
+        theme="light"
+        label={texts.label}
+        scene={() => sceneOf(read())}
+        revision={state.speed === 0 && state}
+        sparesProcessor={state.caption.sparesProcessor === true}
+      />
       <div class="projector-cluster-side" style={{ '--nodes': setup.nodes.length }}>
         <ReplicaTable mission={mission} nodes={setup.nodes} badges={state.badges} partitions={scene.partitions} />
         <Safety mission={mission} {...state.safety} />

@@ -31,7 +31,7 @@ import { previewPartition } from '../../../model/faults/form.ts'
 import { useTemporaryFocus } from '../../../components/hooks/use-temporary-focus.ts'
 import { NodeChips } from '../../../components/fault-fields.tsx'
 import { isAdvanced } from '../state/advanced.ts'
-import { subscribeToClusters } from '../state/session.ts'
+import { sparesProcessor, subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps, InstructorSession } from '../state/session.ts'
 import { theme } from '../../../model/theme.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
@@ -44,8 +44,6 @@ import { classTimeMs } from '../../../room/class-time.ts'
 
 /** Stage height below which the table of replicas has no room for its caption. */
 const SHORT_STAGE_PX = 360
-/** With more clusters, the stage may draw fewer frames, to leave CPU time for a server on the same laptop. */
-const SMOOTH_CLUSTERS_MAX = 20
 
 /** What the instructor is doing on the stage: choosing the sides of a partition, or using a menu. */
 export type StageTool = { kind: 'partition' } | ({ kind: 'menu' } & MenuAnchor)
@@ -128,7 +126,7 @@ export function ClusterStage(props: ClusterStageProps) {
           scene={currentScene}
           revision={revision}
           isCovered={isCovered}
-          sparesProcessor={lobby.clusters.length > SMOOTH_CLUSTERS_MAX}
+          sparesProcessor={sparesProcessor(lobby)}
           onPick={(target, point) =>
             target.kind === 'message'
               ? void dropMessage(session, cluster, target.key)

@@ -4,6 +4,7 @@ import { guardedEffect } from '../../../boot/report-errors.ts'
 import { useKeyActions } from '../../../keys/bindings.ts'
 import { isOneScreenMode, toggleOneScreenMode } from '../frame/frame.tsx'
 import { hasSecretRoles, isProjecting, useProjectionSource } from '../state/projection.ts'
+import { sparesProcessor } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { projectAction } from './project-button.tsx'
 
@@ -11,7 +12,7 @@ import { projectAction } from './project-button.tsx'
 export function RoundProjection({ session, lobby }: SessionProps) {
   useProjectionSource({
     session,
-    caption: { classCode: session.code, isClassRound: true },
+    caption: { classCode: session.code, isClassRound: true, sparesProcessor: sparesProcessor(lobby) },
     onUnanswered() {
       if (!isOneScreenMode.value) toggleOneScreenMode()
     },

@@ -33,6 +33,7 @@ const RESYNC_INTERVAL_MS = 1_000
 const TICK_MS = 500
 /** How long a notice stays on the page. */
 const NOTICE_MS = 6_000
+const SMOOTH_CLUSTERS_MAX = 20
 
 export type SheetName =
   | 'ask'
@@ -203,6 +204,9 @@ export function subscribeToClusters(session: InstructorSession): void {
   void view?.version.value
   if (view?.isRunning) subscribeToTicks(session)
 }
+
+/** Returns whether the stages should draw fewer frames, to leave CPU time for a server on the same laptop. */
+export const sparesProcessor = ({ clusters }: LobbyView): boolean => clusters.length > SMOOTH_CLUSTERS_MAX
 
 /** Returns the round, for code that runs only while one of its clusters is shown. Throws if there is none. */
 export const requireRound = (session: InstructorSession): InstructorRound =>
