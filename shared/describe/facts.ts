@@ -18,7 +18,7 @@ export function messageName(mission: Mission | null, body: FactOf<'sent'>['body'
 }
 
 /** Formats cluster-wide parameters as a list of labels and values. */
-const formatParameters = (values: FactOf<'chosen'>['values'], { setup: { parameters } }: Mission): string =>
+export const formatParameters = (values: FactOf<'chosen'>['values'], { setup: { parameters } }: Mission): string =>
   Object.entries(values)
     .map(([name, value]) => `${parameters?.[name]?.label ?? name} ${value}`)
     .join(', ')

@@ -34,7 +34,7 @@ export interface ClusterSetup {
   clockOffsetsMs: readonly number[]
 }
 
-/** A violated invariant, and what its incident says about the cause, short of the node. */
+/** A violated invariant. Bots have its first violation, and a class has its incident's cause, short of the node. */
 export interface ProjectedViolation {
   invariant: string
   /** A class round has none. */
@@ -43,8 +43,6 @@ export interface ProjectedViolation {
   isDeparture: boolean
   /** The start of the fault that the incident cites, or the drop by hand. Null until the harm is traced. */
   fault: FactNo | ManualDrop | null
-  /** Whether no incident of the cluster cites a fault. */
-  isFaultless: boolean
 }
 
 export interface SafetyStatus {
@@ -112,17 +110,12 @@ function projectViolation(
   isClassRound: boolean,
 ): ProjectedViolation {
   const { invariant } = first
-  const { incidents } = cluster
-  // A violation that is printed with its time and values must be one that the incident explains.
-  const explains = ({ violation }: Highlight): boolean =>
-    violation?.invariant === invariant || violation?.atMs === first.atMs
-  const incident = incidents.find(other => other.invariants.includes(invariant) && (isClassRound || explains(other)))
+  if (!isClassRound) return { invariant, fact: first, isDeparture: false, fault: null }
+  const incident = cluster.incidents.find(({ invariants }) => invariants.includes(invariant))
   return {
     invariant,
-    ...(!isClassRound && { fact: incident?.violation?.invariant === invariant ? incident.violation : first }),
     isDeparture: incident !== undefined && incident.mistake !== null && !isAnsweredLate(incident),
     fault: incident === undefined || isUntested(incident) ? null : citedFaultOf(cluster, incident),
-    isFaultless: Object.keys(cluster.exposed).length === 0 && incidents.every(({ fault }) => fault === null),
   }
 }
 

@@ -1,6 +1,6 @@
 // Turns the nodes' badges into the cells of the replica table, within a given width.
 
-import { compareVersions } from '#shared/invariants/replication/session-step.ts'
+import { compareVersions, tieLetter } from '#shared/invariants/replication/session-step.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 
@@ -52,8 +52,10 @@ function keyColumns(badges: readonly NodeBadge[], showsValues: boolean): Replica
       const replica = replicas?.find(([key]) => key === title)
       if (replica === undefined) return { text: '–', mark: null }
       const [, value, version] = replica
-      const isStale = all.some(([key, , other]) => key === title && compareVersions(other, version) > 0)
-      return { text: showsValues ? `${value} v${version[0]}` : `v${version[0]}`, mark: isStale ? null : 'newest' }
+      const versions = all.filter(([key]) => key === title).map(([, , other]) => other)
+      const isStale = versions.some(other => compareVersions(other, version) > 0)
+      const name = `v${version[0]}${tieLetter(version, versions)}`
+      return { text: showsValues ? `${value} ${name}` : name, mark: isStale ? null : 'newest' }
     }),
   }))
 }

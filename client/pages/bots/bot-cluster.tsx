@@ -12,6 +12,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { SEEDS_TRIED } from '#shared/wire/bots.ts'
 import type { BotRunStatus } from '#shared/wire/bots.ts'
 import { texts } from '#text/bots'
+import { texts as viewTexts } from '#text/instructor-view'
 import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { Button, Notice } from '../../components/index.ts'
 import { getMissionIfLoaded, missionIds } from '../../loader/missions.ts'
@@ -271,7 +272,7 @@ export function NextEventButton({ session, lobby }: RunProps) {
   if (!lobby.paused) return null
   return (
     <Button icon="step" onClick={() => stepToNextEvent(session)}>
-      {texts.nextEvent}
+      {viewTexts.bar.step}
     </Button>
   )
 }

@@ -19,19 +19,20 @@ interface Subject {
   nodes: readonly NodeId[]
 }
 
-/** Explains the first violation, or else reports on the latest faults. Beside it, they would read as its cause. */
+/**
+ * Explains the first violation, or else reports on the latest faults. In a class, those would be taken for the cause
+ * of a student's mistake, so only a fault that the incident cites stands beside a violation.
+ */
 export function describeSituation(subject: Subject, state: ClusterState): string {
   const { mission } = subject
   const [violation] = state.safety.violations
-  const sentences =
-    violation === undefined
-      ? [...describeLatestFault(subject, state), state.latestDrop && describeDrop(state.latestDrop, mission).sentence]
-      : [
-          stateViolation(mission, violation),
-          violation.isDeparture && texts.departure,
-          describeCitedFault(subject, violation),
-        ]
-  return sentences.filter(Boolean).join(' ')
+  const [period, ...effects] = describeLatestFault(subject, state)
+  const drop = state.latestDrop && describeDrop(state.latestDrop, mission).sentence
+  if (violation === undefined) return [period, ...effects, drop].filter(Boolean).join(' ')
+  const background = state.caption.isClassRound
+    ? [violation.isDeparture && texts.departure, describeCitedFault(subject, violation)]
+    : [period, drop]
+  return [stateViolation(mission, violation), ...background].filter(Boolean).join(' ')
 }
 
 /** Returns the heading for the latest drop by hand. Beside a violation it has one only if the incident cites it. */
@@ -58,8 +59,8 @@ function stateViolation(mission: Mission, { invariant, fact }: ProjectedViolatio
 }
 
 function describeCitedFault({ mission, observer, nodes }: Subject, violation: ProjectedViolation): string | null {
-  const { fault: cited, isFaultless } = violation
-  if (cited === null) return isFaultless ? texts.noKnownFault : null
+  const cited = violation.fault
+  if (cited === null) return null
   if (typeof cited === 'object') return describeDrop(cited, mission).sentence
   const fault = observer.faults.find(({ fact }) => fact === cited)
   return fault === undefined ? null : texts.citedFault({ label: toStageFault(fault, nodes).label })

@@ -36,3 +36,12 @@ export function compareVersions(a: ObjectVersion, b: ObjectVersion): number {
   }
   return left.length - right.length
 }
+
+type CounterAndId = readonly [counter: number, id: string]
+
+/** Returns the letter that orders a version among those with the same counter, or nothing if there is no other. */
+export function tieLetter([counter, id]: CounterAndId, versions: readonly CounterAndId[]): string {
+  const tied = new Set([id, ...versions.filter(other => other[0] === counter).map(other => other[1])])
+  const position = [...tied].filter(other => compareVersions([counter, id], [counter, other]) > 0).length
+  return tied.size > 1 ? 'abcdefghijklmnopqrstuvwxyz'.charAt(position) : ''
+}

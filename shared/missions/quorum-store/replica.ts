@@ -5,7 +5,8 @@
 
 import { isMessage } from '../kit/protocol.ts'
 import type { MessageOf } from '../kit/protocol.ts'
-import { hasManualReplicas, isNewerVersion, tieLetter, UNWRITTEN } from './state.ts'
+import { tieLetter } from '../../invariants/replication/session-step.ts'
+import { hasManualReplicas, isNewerVersion, UNWRITTEN } from './state.ts'
 import type { Key, Message, Self, VersionedValue } from './state.ts'
 
 export type StoreMessage = MessageOf<Message, 'store'>

@@ -164,7 +164,7 @@ describe('Show on projector', () => {
     const lastFact = () => factsOf(instructor, 0).at(-1)!
     let fact = lastFact()
     do {
-      await view.click('button', viewText.projection.nextEvent, '.one-screen')
+      await view.click('button', viewText.bar.step, '.one-screen')
       await expect.poll(() => lastFact().n).toBeGreaterThan(fact.n)
       fact = lastFact()
     } while (fact.kind !== 'delivered' || fact.body.kind !== 'heartbeat')

@@ -31,6 +31,7 @@ import { previewPartition } from '../../../model/faults/form.ts'
 import { useTemporaryFocus } from '../../../components/hooks/use-temporary-focus.ts'
 import { NodeChips } from '../../../components/fault-fields.tsx'
 import { isAdvanced } from '../state/advanced.ts'
+import { isProjecting } from '../state/projection.ts'
 import { sparesProcessor, subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps, InstructorSession } from '../state/session.ts'
 import { theme } from '../../../model/theme.ts'
@@ -106,11 +107,14 @@ export function ClusterStage(props: ClusterStageProps) {
         ) : (
           <p class="stage-hint is-dragging">{texts.cut.release({ side: draggedSide, where })}</p>
         )}
-        {isAdvanced.value && botLabels === undefined && lobby.paused && draggedSide === null && (
-          <Button icon="step" onClick={() => stepToNextEvent(session)}>
-            {texts.bar.step}
-          </Button>
-        )}
+        {(isAdvanced.value || isProjecting.value) &&
+          botLabels === undefined &&
+          lobby.paused &&
+          draggedSide === null && (
+            <Button icon="step" onClick={() => stepToNextEvent(session)}>
+              {texts.bar.step}
+            </Button>
+          )}
         <ProjectButton session={session} lobby={lobby} />
       </div>
       <div class="stage-body">

@@ -42,7 +42,7 @@ export function ClusterControls({ session, lobby }: SessionProps) {
       </div>
       {lobby.paused ? (
         <Button kind="quiet" icon="step" onClick={() => stepToNextEvent(session)}>
-          {texts.projection.nextEvent}
+          {texts.bar.step}
         </Button>
       ) : (
         lobby.phase === 'round' && <SpeedMenu session={session} lobby={lobby} />

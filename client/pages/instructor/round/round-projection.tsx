@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import { formatParameters } from '#shared/describe/facts.ts'
 import { texts } from '#text/instructor-view'
 import { guardedEffect } from '../../../boot/report-errors.ts'
 import { useKeyActions } from '../../../keys/bindings.ts'
@@ -10,9 +11,16 @@ import { projectAction } from './project-button.tsx'
 
 /** Offers a class's round for projection while it is mounted, in the instructor view and in one-screen mode. */
 export function RoundProjection({ session, lobby }: SessionProps) {
+  const mission = session.round.value?.mission
+  const values = mission ? formatParameters(lobby.chosen, mission) : ''
   useProjectionSource({
     session,
-    caption: { classCode: session.code, isClassRound: true, sparesProcessor: sparesProcessor(lobby) },
+    caption: {
+      classCode: session.code,
+      isClassRound: true,
+      sparesProcessor: sparesProcessor(lobby),
+      ...(values !== '' && { title: texts.projection.parameters({ values }) }),
+    },
     onUnanswered() {
       if (!isOneScreenMode.value) toggleOneScreenMode()
     },

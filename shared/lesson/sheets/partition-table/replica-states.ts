@@ -1,4 +1,5 @@
-import { isNewerVersion, tieLetter, UNWRITTEN } from '../../../missions/quorum-store/state.ts'
+import { tieLetter } from '../../../invariants/replication/session-step.ts'
+import { isNewerVersion, UNWRITTEN } from '../../../missions/quorum-store/state.ts'
 import type {
   Operation,
   QuorumStoreTypes,

@@ -23,7 +23,8 @@ import {
 import type { Span } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
-import { isNewerVersion, tieLetter } from '../state.ts'
+import { tieLetter } from '../../../invariants/replication/session-step.ts'
+import { isNewerVersion } from '../state.ts'
 import type { Self, VersionedValue } from '../state.ts'
 
 /** One column of the board. `copy` is null if the replica's content is unknown. */

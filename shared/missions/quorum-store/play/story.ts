@@ -11,7 +11,8 @@ import type { Reply, StoreFact, StoreIncident } from '../blame.ts'
 import { knownHolders, findActiveRequest, newestResponse, replicaCount, resultOf, upToDateCount } from '../protocol.ts'
 import { comparisonOf, localValue } from '../replica.ts'
 import type { StoreMessage } from '../replica.ts'
-import { isNewerVersion, keyInEpoch, tieLetter, UNWRITTEN } from '../state.ts'
+import { tieLetter } from '../../../invariants/replication/session-step.ts'
+import { isNewerVersion, keyInEpoch, UNWRITTEN } from '../state.ts'
 import type { ActiveRequest, Key, QuorumStoreTypes, Self, Version } from '../state.ts'
 
 /** Labels a version alike in all pictures. Writes with the same counter are lettered in their order: 8a, 8b. */

@@ -92,7 +92,7 @@ describe("a violation on a class's projector", () => {
   const proven: Highlight = { ...suspected, proof: { kind: 'witness', fact: violation.n } }
 
   test.each([
-    ['no fault', proven, 'No fault is known to have played a part.'],
+    ['no fault that its incident does not cite', proven, ''],
     ['the fault that its incident cites', { ...proven, fault: crash }, 'The fault “Crash: D” played a part.'],
     ['no fault before the fork has run', { ...suspected, fault: crash }, ''],
   ])('blames %s', (_name, incident, cause) => {
@@ -104,6 +104,16 @@ describe("a violation on a class's projector", () => {
     const state = { caption, nowMs: 0, speed: 0, badges: [], safety, ...newsOf(cluster, 0, caption) }
     expect(describeSituation({ mission: election, observer: cluster.observer, nodes: ids }, state)).toBe(
       `Invariant: “${election.scoring.invariants['one-vote']!.statement}” Before the violation, a node departed from the protocol. ${cause}`.trim(),
+    )
+  })
+
+  test('has its time and the latest fault beside it if only bots play', () => {
+    const cluster = openModel([...facts, violation]).clusters[0]!
+    const caption = { classCode: null, isClassRound: false }
+    const safety = safetyStatusOf(cluster, 0, caption)
+    const state = { caption, nowMs: 0, speed: 0, badges: [], safety, ...newsOf(cluster, 0, caption) }
+    expect(describeSituation({ mission: election, observer: cluster.observer, nodes: ids }, state)).toMatch(
+      /^At 5:00: .* Crash: D, from 0:00 to 0:01\.$/,
     )
   })
 })

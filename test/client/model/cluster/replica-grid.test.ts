@@ -28,11 +28,11 @@ describe('replicaColumns', () => {
   ]
 
   test('fills only the newest version of each key, also if two have the same counter', () => {
-    expect(format('quorum-store', store, 24)).toEqual(['x: 102 v2, 301 v2*, 101 v1', 'y: 201 v1*, –, –'])
+    expect(format('quorum-store', store, 24)).toEqual(['x: 102 v2a, 301 v2b*, 101 v1', 'y: 201 v1*, –, –'])
   })
 
   test('drops the values before it drops a key', () => {
-    expect(format('quorum-store', store, 6)).toEqual(['x: v2, v2*, v1', 'y: v1*, –, –'])
+    expect(format('quorum-store', store, 7)).toEqual(['x: v2a, v2b*, v1', 'y: v1*, –, –'])
   })
 
   test('drops the oldest entries of a log that does not fit', () => {
