@@ -108,7 +108,7 @@ export class BotHost {
 
   async #replaceRun(options: BotRunOptions): Promise<BotRun> {
     const before = this.#current
-    const speed = before?.run.session.round?.speed ?? 1
+    const speed = before?.run.speed ?? 1
     this.#stopComparing?.()
     before?.views.close()
     await before?.run.session.dispose()

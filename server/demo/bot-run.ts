@@ -23,6 +23,7 @@ import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import type { Clock } from '../infra/clock.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 import type { EarlierViolation } from './compare-runs.ts'
+import type { Round } from '../round/round.ts'
 import { MemoryStore } from './memory-store.ts'
 
 /** The cluster's name in its recording. */
@@ -84,6 +85,8 @@ export class BotRun {
   readonly session: ClassSession
   readonly #store = new MemoryStore()
   #commandCount = 0
+  /** The class unloads its round a while after the end, and the next run still needs its faults. */
+  #round: Round | null = null
 
   constructor(options: BotRunOptions) {
     const { setup, seed, clusterName, clock, repeated } = options
@@ -98,13 +101,23 @@ export class BotRun {
       clock,
       gracePeriodMs: 0,
       newSeed: () => seed,
-      roundListener: { onRoundStarted: () => this.cluster.repeat(repeated), onRoundEnded() {} },
+      roundListener: {
+        onRoundStarted: () => {
+          this.#round = this.session.round
+          this.cluster.repeat(repeated)
+        },
+        onRoundEnded() {},
+      },
     })
   }
 
   /** Throws before `start`. */
   get cluster(): Cluster {
-    return this.session.round?.clusters[0] ?? fail('the run has not started')
+    return this.#round?.clusters[0] ?? fail('the run has not started')
+  }
+
+  get speed(): number {
+    return this.#round?.speed ?? 1
   }
 
   /** The inputs that started, extended and healed the faults so far, and those that have yet to be repeated. */

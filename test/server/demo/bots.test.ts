@@ -39,6 +39,7 @@ async function startBots(first: BotSetup) {
   let seq = 0
   const bots = {
     host,
+    clock,
     status: (): BotRunStatus => statuses.at(-1)!,
     start: (setup: BotSetup): Promise<void> => host.start(setup, 'this cluster'),
     async press(command: InstructorCommand): Promise<void> {
@@ -189,6 +190,18 @@ describe('a change of belief', () => {
     await bots.start({ ...setup, believer: 'B' })
     await bots.runTo(20_000)
     expect([bots.believers(), bots.faults()]).toEqual([['B'], faults])
+  })
+
+  test('repeats the faults of a run that has been unloaded', async () => {
+    const bots = await startBots({ ...RAFT, rules: 'reads-alone' })
+    await bots.press(partition(['A']))
+    await bots.press({ kind: 'end' })
+    const { session } = bots.host.run
+    for (let step = 0; step < 30 && session.round !== null; step++) await bots.clock.advance(1_000)
+    expect(session.round).toBeNull()
+    expect(parseRecording(missions, await bots.host.end())).toMatchObject({ ok: true, damage: null })
+    await bots.start(RAFT)
+    expect([bots.status().repeatedCount, bots.host.run.speed]).toEqual([1, SPEED])
   })
 
   test('keeps the speed', async () => {
