@@ -111,9 +111,12 @@ export function ClusterStage(props: ClusterStageProps) {
           botLabels === undefined &&
           lobby.paused &&
           draggedSide === null && (
-            <Button icon="step" onClick={() => stepToNextEvent(session)}>
-              {texts.bar.step}
-            </Button>
+            <Button
+              icon="step"
+              label={texts.bar.step}
+              title={texts.bar.step}
+              onClick={() => stepToNextEvent(session)}
+            />
           )}
         <ProjectButton session={session} lobby={lobby} />
       </div>
@@ -136,7 +139,7 @@ export function ClusterStage(props: ClusterStageProps) {
               ? void dropMessage(session, cluster, target.key)
               : setTool({ kind: 'menu', target, point })
           }
-          onHeal={id => void healFault(session, id)}
+          {...(lobby.phase === 'round' && { onHeal: (id: string) => void healFault(session, id) })}
           onPreviewPartition={sides => setDraggedSide(sides === null ? null : smallerSide(sides))}
           onDrawPartition={sides =>
             sides === null ? session.showNotice(texts.cut.separatesNothing) : start(partitionOf(smallerSide(sides)))
