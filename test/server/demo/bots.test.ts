@@ -197,8 +197,12 @@ describe('a change of belief', () => {
     await bots.press(partition(['A']))
     await bots.press({ kind: 'end' })
     const { session } = bots.host.run
-    for (let step = 0; step < 30 && session.round !== null; step++) await bots.clock.advance(1_000)
-    expect(session.round).toBeNull()
+    const isUnloaded = () => {
+      // The memory budget does this on a real timer.
+      session.roundLoader.check()
+      return session.round === null
+    }
+    await bots.clock.advanceUntil('the unloading', isUnloaded, 1_000)
     expect(parseRecording(missions, await bots.host.end())).toMatchObject({ ok: true, damage: null })
     await bots.start(RAFT)
     expect([bots.status().repeatedCount, bots.host.run.speed]).toEqual([1, SPEED])
