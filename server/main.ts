@@ -73,7 +73,6 @@ const location = { folder: settings.folder, databaseUrl: settings.databaseUrl }
 
 try {
   const running = await startServer(settings)
-  printStartupMessage(running, await reachableAddresses(host), basePath)
   let stopping = false
   const stop = (): void => {
     // One Ctrl-C can arrive twice, because npm forwards it. The time limit ends a shutdown that hangs.
@@ -90,6 +89,8 @@ try {
   }
   process.on('SIGINT', stop)
   process.on('SIGTERM', stop)
+  // Whoever reads this message may send a signal at once.
+  printStartupMessage(running, await reachableAddresses(host), basePath)
 } catch (error) {
   const sentence = describeStartError(error, settings)
   if (sentence === null) throw error
