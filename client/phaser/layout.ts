@@ -27,7 +27,7 @@ const SPACING_RADII_MIN = 3.1
 /** On a flatter ellipse, the links of the nodes at either end would almost coincide. */
 const ASPECT_MAX = 1.8
 const HALF_HEIGHT_PX_MAX = 220
-/** How far a group's nearest node is from the partition line. The least is in addition to its radius. */
+/** How far a group's nearest node is from the partition line. The node's radius is added to `min`. */
 const LINE_DISTANCE_PX = { min: 46, wanted: 130 }
 /** The height of the captions under two groups, and the least height of a picture that has them. */
 export const CAPTION_PX = 32
@@ -67,7 +67,7 @@ export function layOutScene(scene: LaidOutScene, size: Size): SceneLayout {
   return { ...nearer, positions, partitionLines: computePartitionLines(partitions, positions, after.divide) }
 }
 
-/** A stage asks in every frame, and the search for the labels' places takes some milliseconds. */
+/** Recent arrangements. The stage needs one at every poll, and placing the labels takes some milliseconds. */
 const cached = new Map<string, Arrangement>()
 
 /** Arranges a scene as if its partitions were fully open. */
@@ -114,9 +114,9 @@ function computeArrangement(
 
 /** The part of the picture that is free for nodes and labels. */
 interface Frame extends Size {
-  /** The largest radius that suits it. */
+  /** The largest radius of a node. */
   r: number
-  /** The distance between the outermost nodes' centres and its sides. */
+  /** The distance between the outermost nodes' centres and the frame's sides. */
   marginPx: number
   middleY: number
   /** How far the nodes' centres reach above and below the middle. */

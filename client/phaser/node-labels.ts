@@ -30,7 +30,7 @@ const AMPLE_AREA = 76 * 2
 const GAP_PX = 2
 /** The spacing of the points by which a track or a line is tested. */
 const SAMPLE_PX = 6
-/** A label's possible places, along each half of a side of its node. */
+/** How many places are tried for a label between the middle of a node's side and its corner. */
 const STEPS = 6
 
 interface Box {

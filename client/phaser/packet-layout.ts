@@ -31,7 +31,7 @@ function progressOf(packet: StagePacket, isBlocked: boolean, nowMs: number, isRe
   const overMs = nowMs - arriveMs
   if (nowMs < departMs) return null
   const travelled = from + (to - from) * Math.min(1, (nowMs - departMs) / Math.max(1, arriveMs - departMs))
-  // A blocked track stands for the first half of its link.
+  // A blocked track ends at the partition, so a message reaches its end in about half the time.
   const onTrack = isBlocked ? Math.min(1, travelled / MIDWAY) : travelled
   const fraction = heldAt === undefined ? onTrack : heldAt === 'near' ? 0 : 1
   if (fate === 'lost') {
@@ -42,13 +42,14 @@ function progressOf(packet: StagePacket, isBlocked: boolean, nowMs: number, isRe
   } else if (overMs > 0) {
     const isArriving = fate === 'delivered' && heldAt !== 'near' && overMs < ARRIVAL_MS && !isBlocked
     return isArriving && !isReducedMotion ? { state: 'arriving', fraction: 1, alpha: 1 - overMs / ARRIVAL_MS } : null
-    // The next leg of the same message begins at this instant.
-  } else if (overMs === 0 && fate === 'kept') return null
+  }
+  // The next leg of the same message begins at this instant.
+  if (overMs === 0 && fate === 'kept') return null
   if (heldAt !== undefined || from === to) return { state: 'held', fraction, alpha: 1 }
   return { state: 'moving', fraction: isReducedMotion ? MIDWAY : fraction, alpha: 1 }
 }
 
-/** Places the visible messages. Those that touch on a track merge, unless only one of them has ended or is held. */
+/** Places the visible messages. Those that touch on a track merge if they are in the same state. */
 export function placePackets(
   { packets, nowMs }: Pick<StageScene, 'packets' | 'nowMs'>,
   space: TrackSpace,

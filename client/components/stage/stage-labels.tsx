@@ -8,7 +8,7 @@ import type { GroupQuorum } from '../../phaser/partitions.ts'
 import { STAGE_FONT_PX } from '../../phaser/scene.ts'
 import type { LabelBox, NodePosition, SceneLayout, StageNode, StageScene } from '../../phaser/scene.ts'
 
-/** An upper estimate of a character's average width. A clause that fits into one line by it is not broken. */
+/** An upper estimate of a character's average width. It decides whether a clause can stay on one line. */
 const CHARACTER_PX = 7
 /** A label that lies this far to one side of its node's centre is aligned towards it. */
 const ALIGN_SLOP_PX = 12
@@ -56,7 +56,7 @@ export function StageLabels({ scene, quorums, layout, zoom }: StageLabelsProps) 
 
 /** Sends a ring out from a node whose role has changed, and a smaller one from its badge if only that has. */
 function Flash({ node, position: { r } }: { node: StageNode; position: NodePosition }) {
-  // In several missions a partly filled node is only busy, which changes all the time. A candidate has a new term.
+  // A partly filled node is often just busy, so that is no change of role. A candidate's new term flashes its badge.
   const role = `${node.fill === 'full'} ${node.isLeader}`
   const last = useRef({ role, badge: node.badge, changes: 0, kind: '' })
   if (role !== last.current.role || node.badge !== last.current.badge) {

@@ -35,7 +35,7 @@ export function describeSituation(subject: Subject, state: ClusterState): string
   return [stateViolation(mission, violation), ...background].filter(Boolean).join(' ')
 }
 
-/** Returns the heading for the latest drop by hand. Beside a violation it has one only if the incident cites it. */
+/** Returns the heading for the latest drop by hand. Beside a violation, only a class's incident can cite it. */
 export function labelOfDrop(mission: Mission, { latestDrop, safety }: ClusterState): string | null {
   const [violation] = safety.violations
   const isCited = typeof violation?.fault === 'object' && violation.fault?.fact === latestDrop?.fact
