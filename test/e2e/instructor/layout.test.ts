@@ -119,6 +119,24 @@ describe.skipIf(isMissing('chromium'))('the layout of the instructor view', () =
     expect(await page.locator('.stage').boundingBox()).toEqual(before)
   })
 
+  test.each([
+    ['en', 'All clusters are paused.'],
+    ['es', 'Clústeres en pausa.'],
+  ])(
+    'says that the round is paused beside its last event and Next event, at every size (%s)',
+    async (language, text) => {
+      const { page, whileRunning } = await openPausedRound(app, { mission: 'replicated-log' })
+      await whileRunning(() => clock.advance(10_000))
+      await page.goto(page.url().replace('?', `?lang=${language}&`))
+      await showSection(page, 'faults')
+      await page.locator('.stage-event').waitFor()
+      for (const size of SIZES) {
+        await expectLayoutFits(page, [size])
+        expect(await page.getByText(text).isVisible(), `${size.width}x${size.height}`).toBe(true)
+      }
+    },
+  )
+
   test('fits faults and metrics with 44 px hit areas despite a long title, a plan and a lesson', async () => {
     const { page, whileRunning } = await openPausedRound(app, {
       studentCount: 2,

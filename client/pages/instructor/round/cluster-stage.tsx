@@ -184,7 +184,7 @@ function StageStatus({ session, lobby, cluster }: ClusterProps) {
         <time class="stage-clock">
           {formatClock(nowMs, lobby.paused && isAdvanced.value ? 'mm:ss.ttt' : 'm:ss')}
         </time>{' '}
-        {texts.stage.intoRound}
+        {!lobby.paused && texts.stage.intoRound}
       </span>
       {lobby.paused && <b>{lobby.pauseReason ? formatReason(lobby.pauseReason) : texts.stage.paused}</b>}
     </p>
