@@ -74,6 +74,7 @@ function NodeLabel({ node, box }: { node: StageNode; box: LabelBox }) {
   const height = lines * LABEL_LINE_PX
   const isDown = node.state === 'crashed' || node.state === 'paused'
   const visible = lines > 1 ? node.labelLines : isDown ? node.labelLines.slice(-1) : node.labelLines.slice(0, 1)
+  const stateLines = lines - visible.length + 1
   const alignTo = (middle: number): string =>
     Math.abs(middle) < ALIGN_SLOP_PX ? 'center' : middle < 0 ? 'end' : 'start'
   const style = {
@@ -83,12 +84,12 @@ function NodeLabel({ node, box }: { node: StageNode; box: LabelBox }) {
     height: toEm(height),
     textAlign: x < 0 && x + width > 0 ? 'center' : x < 0 ? 'right' : 'left',
     alignContent: alignTo(y + height / 2),
-    '--lines': lines - visible.length + 1,
+    '--lines': stateLines,
   }
   return (
     <div class={`stage-label is-${node.state}`} style={style}>
       {visible.length > 1 && <bdi>{visible[0]}</bdi>}
-      <span>
+      <span class={stateLines > 1 ? 'is-clamped' : undefined}>
         {visible
           .at(-1)
           ?.split(/(?<=[,:]) /)
