@@ -35,11 +35,12 @@ export function describeSituation(subject: Subject, state: ClusterState): string
   return [stateViolation(mission, violation), ...background].filter(Boolean).join(' ')
 }
 
-/** Returns the heading for the latest drop by hand. Beside a violation, only a class's incident can cite it. */
-export function labelOfDrop(mission: Mission, { latestDrop, safety }: ClusterState): string | null {
+/** Returns the heading for the latest drop by hand. Beside a class's violation, the incident must cite the drop. */
+export function labelOfDrop(mission: Mission, { latestDrop, safety, caption }: ClusterState): string | null {
+  if (latestDrop === null) return null
   const [violation] = safety.violations
-  const isCited = typeof violation?.fault === 'object' && violation.fault?.fact === latestDrop?.fact
-  return latestDrop !== null && (violation === undefined || isCited) ? describeDrop(latestDrop, mission).label : null
+  const isCited = typeof violation?.fault === 'object' && violation.fault?.fact === latestDrop.fact
+  return !caption.isClassRound || violation === undefined || isCited ? describeDrop(latestDrop, mission).label : null
 }
 
 /** Says what happened last. In a class round, a message has only the name that the legend gives it. */
