@@ -1,7 +1,29 @@
 import type { NodePositions, Point } from './scene.ts'
+import { distancePx } from './stroke.ts'
 
-/** The space between a node and the end of a link. */
-const NODE_GAP_PX = 8
+/** The space for a node's ring or badge, between the node and the end of a link. */
+export const NODE_GAP_PX = 8
+
+/** A directed line segment, as a frame of reference. */
+interface Segment {
+  /** 1 if both ends coincide, so that it is safe to divide by. */
+  length: number
+  /** Returns the point at a distance from the start, and to the right of the direction. */
+  at: (along: number, beside: number) => Point
+  /** Returns how far along the segment's line a point lies. */
+  project: (point: Point) => number
+}
+
+export function segmentOf(from: Point, to: Point): Segment {
+  const length = distancePx(from, to) || 1
+  const ux = (to.x - from.x) / length
+  const uy = (to.y - from.y) / length
+  return {
+    length,
+    at: (along, beside) => ({ x: from.x + ux * along - uy * beside, y: from.y + uy * along + ux * beside }),
+    project: ({ x, y }) => (x - from.x) * ux + (y - from.y) * uy,
+  }
+}
 
 /** The part of a link that lies between its two nodes. */
 export interface LinkPath {
@@ -16,18 +38,11 @@ export function linkPath(positions: NodePositions, [a, b]: readonly [string, str
   const from = positions[a]
   const to = positions[b]
   if (!from || !to) return null
-  const distance = Math.hypot(to.x - from.x, to.y - from.y) || 1
-  const ux = (to.x - from.x) / distance
-  const uy = (to.y - from.y) / distance
+  const segment = segmentOf(from, to)
   const start = from.r + NODE_GAP_PX
-  const length = Math.max(0, distance - start - to.r - NODE_GAP_PX)
-  const at = (along: number, beside = 0): Point => ({
-    x: from.x + ux * (start + along) - uy * (offsetPx + beside),
-    y: from.y + uy * (start + along) + ux * (offsetPx + beside),
-  })
-  const distanceTo = ({ x, y }: Point): number => {
-    const nearest = at(Math.max(0, Math.min(length, (x - from.x) * ux + (y - from.y) * uy - start)))
-    return Math.hypot(nearest.x - x, nearest.y - y)
-  }
+  const length = Math.max(0, segment.length - start - to.r - NODE_GAP_PX)
+  const at = (along: number, beside = 0): Point => segment.at(start + along, offsetPx + beside)
+  const distanceTo = (point: Point): number =>
+    distancePx(point, at(Math.max(0, Math.min(length, segment.project(point) - start))))
   return { length, at, distanceTo }
 }

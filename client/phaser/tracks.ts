@@ -1,16 +1,14 @@
 // The tracks on which messages travel. Each direction of a link has its own, to the right of the link, and one that a
 // partition blocks ends at the partition's line.
 
+import { NODE_GAP_PX, segmentOf } from './link-path.ts'
 import { blocks } from './partitions.ts'
 import type { Point, SceneLayout } from './scene.ts'
-import { distancePx } from './stroke.ts'
 
 /** Half the width of a packet, in multiples of its size. Tracks lie this far from their link. */
 export const PACKET_HALF_WIDTH = 0.72
 /** Half the width of a partition line, with its teeth. */
 export const PARTITION_HALF_WIDTH_PX = 18
-/** The space for a node's ring or badge, beyond its radius. */
-const NODE_GAP_PX = 8
 /** In a large group, tracks to the partition line bend towards the middle by this factor, to pass the inner nodes. */
 const LARGE_GROUP = { size: 5, bend: 0.6 }
 
@@ -52,15 +50,9 @@ function shorten(
   endPx: number,
   rightPx: number,
 ): Pick<Track, 'start' | 'end'> {
-  const length = distancePx(from, to) || 1
+  const { length, at } = segmentOf(from, to)
   const scale = Math.min(1, (length * 0.8) / (startPx + endPx))
-  const ux = (to.x - from.x) / length
-  const uy = (to.y - from.y) / length
-  const at = (along: number): Point => ({
-    x: from.x + ux * along - uy * rightPx,
-    y: from.y + uy * along + ux * rightPx,
-  })
-  return { start: at(startPx * scale), end: at(length - endPx * scale) }
+  return { start: at(startPx * scale, rightPx), end: at(length - endPx * scale, rightPx) }
 }
 
 /** Lists the tracks between all nodes. */
