@@ -1,7 +1,7 @@
 // Compares a run of bots with an earlier one that violated an invariant, so that the page can say what a change of
 // belief has changed.
 
-import { isUnsafe } from '#shared/analysis/root-cause.ts'
+import { firstUnsafeOrAny } from '#shared/analysis/root-cause.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { RunComparison } from '#shared/wire/bots.ts'
@@ -20,8 +20,7 @@ const serialize = (facts: readonly Fact[]): string =>
 
 /** Returns a run's first violation of safety, else its first of any kind, or null if it has none. */
 export function findViolation(facts: readonly Fact[], hadMisconception: boolean): EarlierViolation | null {
-  const violations = facts.filter(fact => fact.kind === 'violated')
-  const first = violations.find(isUnsafe) ?? violations[0]
+  const first = firstUnsafeOrAny(facts.filter(fact => fact.kind === 'violated'))
   if (first === undefined) return null
   const { invariant, atMs } = first
   return { invariant, earlierAtMs: atMs, hadMisconception, faultFacts: faultFactsBefore(facts, atMs + 1) }

@@ -28,6 +28,11 @@ const isExcused = (violation: Pick<Violation, 'values'>): boolean => brokenAssum
 export const isUnsafe = (violation: Pick<Violation, 'values' | 'severity'>): boolean =>
   violation.severity !== 'liveness' && !isExcused(violation)
 
+/** Returns the first violation of safety, or else the first of any kind. */
+export const firstUnsafeOrAny = <V extends Pick<Violation, 'values' | 'severity'>>(
+  violations: readonly V[],
+): V | undefined => violations.find(isUnsafe) ?? violations[0]
+
 const SUSPECTS_MAX = 40
 
 const requestOf = (fact: Fact) => ('request' in fact ? fact.request : null)

@@ -1,7 +1,7 @@
 // What an instructor view tells a projector view about a cluster. This module alone decides that, and passes on no
 // name, no student's decision, and no mark of a bot or an idle student.
 
-import { isUnsafe } from '#shared/analysis/root-cause.ts'
+import { firstUnsafeOrAny, isUnsafe } from '#shared/analysis/root-cause.ts'
 import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { isAnsweredLate, isUntested } from '#shared/sim/model/incident.ts'
@@ -94,7 +94,7 @@ export function safetyStatusOf(cluster: ObservedCluster, nowMs: SimMs, { isClass
   const { isLucky: _lucky, isUnattended: _unattended, isTooShort: _short, ...safety } = cluster.result.safety
   const states = cluster.invariantStatuses(nowMs).map(({ status }) => status.state)
   const violations = [...groupBy(cluster.observer.violations, ({ invariant }) => invariant).values()]
-    .flatMap(all => all.find(isUnsafe) ?? all.slice(0, 1))
+    .flatMap(all => firstUnsafeOrAny(all) ?? [])
     .toSorted((a, b) => Number(isUnsafe(b)) - Number(isUnsafe(a)) || b.n - a.n)
   return {
     verdict: verdictOf({ safety }),
