@@ -12,7 +12,6 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { SEEDS_TRIED } from '#shared/wire/bots.ts'
 import type { BotRunStatus } from '#shared/wire/bots.ts'
 import { texts } from '#text/bots'
-import { texts as viewTexts } from '#text/instructor-view'
 import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { Button, Notice } from '../../components/index.ts'
 import { getMissionIfLoaded, missionIds } from '../../loader/missions.ts'
@@ -27,7 +26,7 @@ import { projection, useProjectionSource } from '../instructor/state/projection.
 import type { ProjectionSource } from '../instructor/state/projection.ts'
 import { networkDurationMs } from '../instructor/faults/fault-commands.ts'
 import { SafetyPanel } from '../instructor/round/safety-panel.tsx'
-import { pauseAction, RoundTime, SpeedMenu, stepToNextEvent } from '../instructor/round/time-controls.tsx'
+import { NextEventButton, pauseAction, RoundTime, SpeedMenu } from '../instructor/round/time-controls.tsx'
 import { requireRound, selectedCluster, subscribeToClusters } from '../instructor/state/session.ts'
 import type { ClusterProps } from '../instructor/state/session.ts'
 import { DEFAULT_SETUP } from './address.ts'
@@ -265,16 +264,6 @@ export function useReplayAction({ bots, session, lobby }: RunProps): NavAction {
     if (error !== null) session.showNotice(texts[error])
   }
   return { label: lobby.phase === 'round' ? texts.endAndReplay : texts.openReplay, run: () => void endAndOpenReplay() }
-}
-
-/** Steps a paused run. */
-export function NextEventButton({ session, lobby }: RunProps) {
-  if (!lobby.paused) return null
-  return (
-    <Button icon="step" onClick={() => stepToNextEvent(session)}>
-      {viewTexts.bar.step}
-    </Button>
-  )
 }
 
 function BottomBar(run: RunProps) {

@@ -13,7 +13,6 @@ import { Menu } from '../../../components/menu.tsx'
 import {
   BotProjection,
   chooseHint,
-  NextEventButton,
   NotStarted,
   RunColumns,
   RunControls,
@@ -25,7 +24,7 @@ import { ProjectorLink } from '../class/class-actions.tsx'
 import { InstructorFrame, isOneScreenMode } from '../frame/frame.tsx'
 import type { Prompt } from '../frame/frame.tsx'
 import { EndLessonButton, HomeButton } from '../home/home-switch.tsx'
-import { pauseAction } from '../round/time-controls.tsx'
+import { NextEventButton, pauseAction } from '../round/time-controls.tsx'
 import { isProjecting, projection, toggleProjection } from '../state/projection.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'

@@ -40,7 +40,7 @@ import { describeIdleSeat } from '../class/seat-text.ts'
 import { ProjectButton } from './project-button.tsx'
 import { StageMenu } from './stage-menu.tsx'
 import type { MenuAnchor } from './stage-menu.tsx'
-import { stepToNextEvent } from './time-controls.tsx'
+import { NextEventButton } from './time-controls.tsx'
 import { classTimeMs } from '../../../room/class-time.ts'
 
 /** Stage height below which the table of replicas has no room for its caption. */
@@ -107,17 +107,9 @@ export function ClusterStage(props: ClusterStageProps) {
         ) : (
           <p class="stage-hint is-dragging">{texts.cut.release({ side: draggedSide, where })}</p>
         )}
-        {(isAdvanced.value || isProjecting.value) &&
-          botLabels === undefined &&
-          lobby.paused &&
-          draggedSide === null && (
-            <Button
-              icon="step"
-              label={texts.bar.step}
-              title={texts.bar.step}
-              onClick={() => stepToNextEvent(session)}
-            />
-          )}
+        {(isAdvanced.value || isProjecting.value) && botLabels === undefined && draggedSide === null && (
+          <NextEventButton session={session} lobby={lobby} isCompact />
+        )}
         <ProjectButton session={session} lobby={lobby} />
       </div>
       <div class="stage-body">

@@ -13,7 +13,7 @@ import { startFault } from '../faults/fault-commands.ts'
 import { projectedCluster, toggleProjection } from '../state/projection.ts'
 import { requireRound, selectedCluster, selectionKeys, subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
-import { pauseAction, SpeedMenu, stepToNextEvent } from './time-controls.tsx'
+import { NextEventButton, pauseAction, SpeedMenu, stepToNextEvent } from './time-controls.tsx'
 import '../lesson/one-screen.css'
 
 /** Offers the quick faults, Heal all, and the speed or else the next event. Keys step and choose a cluster. */
@@ -40,13 +40,8 @@ export function ClusterControls({ session, lobby }: SessionProps) {
         ))}
         <HealAllButton session={session} cluster={cluster} kind="quiet" />
       </div>
-      {lobby.paused ? (
-        <Button kind="quiet" icon="step" onClick={() => stepToNextEvent(session)}>
-          {texts.bar.step}
-        </Button>
-      ) : (
-        lobby.phase === 'round' && <SpeedMenu session={session} lobby={lobby} />
-      )}
+      <NextEventButton session={session} lobby={lobby} kind="quiet" />
+      {!lobby.paused && lobby.phase === 'round' && <SpeedMenu session={session} lobby={lobby} />}
     </>
   )
 }

@@ -12,6 +12,11 @@ import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.bar
 
+interface NextEventProps extends SessionProps {
+  kind?: 'plain' | 'quiet'
+  isCompact?: boolean
+}
+
 /** Returns the action that pauses all clusters, or resumes them if they are paused. */
 export const pauseAction = ({ session, lobby }: SessionProps): NavAction => ({
   label: lobby.paused ? texts.resume : texts.pause,
@@ -21,6 +26,13 @@ export const pauseAction = ({ session, lobby }: SessionProps): NavAction => ({
 /** Advances all clusters to the time of the selected cluster's next event. */
 export function stepToNextEvent(session: InstructorSession): void {
   void session.command({ kind: 'step', cluster: selectedCluster(session)?.cluster ?? null })
+}
+
+/** Steps a paused round. `isCompact` leaves only the icon. It renders nothing while the round runs. */
+export function NextEventButton({ session, lobby, kind = 'plain', isCompact = false }: NextEventProps) {
+  if (!lobby.paused) return null
+  const name = isCompact ? { label: texts.step, title: texts.step } : { children: texts.step }
+  return <Button kind={kind} icon="step" onClick={() => stepToNextEvent(session)} {...name} />
 }
 
 /** Extends the round by one minute. */
