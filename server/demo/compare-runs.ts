@@ -7,16 +7,16 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import type { RunComparison } from '#shared/wire/bots.ts'
 
 export interface EarlierViolation extends Pick<RunComparison, 'invariant' | 'earlierAtMs' | 'hadMisconception'> {
-  /** The starts, changes and ends of the faults up to the violation. */
+  /** The starts, changes and ends of the faults, and the messages dropped by hand, up to the violation. */
   faultFacts: readonly Fact[]
 }
 
 const faultFactsBefore = (facts: readonly Fact[], toMs: SimMs): Fact[] =>
-  facts.filter(({ kind, atMs }) => atMs < toMs && kind.startsWith('fault-'))
+  facts.filter(({ kind, atMs }) => atMs < toMs && (kind.startsWith('fault-') || kind === 'caught'))
 
 /** Leaves out the numbers of facts, which differ from run to run. */
 const serialize = (facts: readonly Fact[]): string =>
-  JSON.stringify(facts.map(({ n: _n, because: _because, ...fact }) => fact))
+  JSON.stringify(facts.map(({ n: _n, before: _before, because: _because, ...fact }) => fact))
 
 /** Returns a run's first violation of safety, else its first of any kind, or null if it has none. */
 export function findViolation(facts: readonly Fact[], hadMisconception: boolean): EarlierViolation | null {

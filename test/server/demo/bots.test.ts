@@ -255,6 +255,39 @@ describe('the comparison with an earlier run', () => {
     expect(bots.status().comparison).toMatchObject({ faults: 'different', hasPassed: true })
   })
 
+  /** Pauses the run, drops the next message that is sent, and resumes. */
+  async function dropMessage(bots: Awaited<ReturnType<typeof startBots>>): Promise<void> {
+    const { cluster } = bots.host.run
+    await bots.press({ kind: 'pause' })
+    const { length } = cluster.facts
+    const findSent = () => cluster.facts.slice(length).find(fact => fact.kind === 'sent')
+    while (findSent() === undefined) await bots.press({ kind: 'step', cluster: 0 })
+    await bots.press({ kind: 'drop-message', cluster: 0, message: findSent()!.message, copy: 0 })
+    await bots.press({ kind: 'resume' })
+  }
+
+  test('notices that the user has dropped another message', async () => {
+    const { bots } = await violate()
+    await bots.start(RAFT)
+    await bots.runTo(10_000)
+    await dropMessage(bots)
+    await bots.runTo(20_000)
+    expect(bots.status().comparison).toMatchObject({ faults: 'different' })
+  })
+
+  test('counts a repeated drop as the same fault', async () => {
+    const bots = await startBots(WRONG)
+    await bots.runTo(10_000)
+    await dropMessage(bots)
+    await bots.runTo(15_000)
+    await bots.press(partition(['leaders-minority']))
+    await bots.runTo(150_000)
+    await bots.start(RAFT)
+    await bots.runTo(20_000)
+    expect(bots.host.run.cluster.facts.filter(({ kind }) => kind === 'caught')).toHaveLength(1)
+    expect(bots.status().comparison).toMatchObject({ faults: 'same' })
+  })
+
   test('outlasts a brief run in between, and reports a second violation', async () => {
     const { bots, atMs, earlier } = await violate()
     await bots.start(RAFT)
