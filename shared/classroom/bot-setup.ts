@@ -7,9 +7,6 @@ import { clusterSizeRange } from './cluster-size.ts'
 /** The mission's fault plan, no faults but the user's, or a random plan. */
 export const BOT_FAULTS = ['mission', 'none', 'random'] as const
 
-/** Misconceptions that do harm only if some bots lack them. Generals who all break a tie the same way still agree. */
-const HARMLESS_IF_SHARED: ReadonlySet<string> = new Set(['tie-means-attack'])
-
 export interface BotSetup {
   missionId: string
   /** The id of the misconception that the bots hold. Absent for the correct rules. */
@@ -62,8 +59,8 @@ export function completeBotSetup(
   const position = positionOf(mission, setup)
   const fixedCount = position === undefined ? undefined : mission.setup.positions?.[position]?.nodes
   const nodes = setup.nodes ?? fixedCount ?? mission.setup.nodes.defaultCount
-  const heldBy = mission.protocol.misconceptions[setup.rules ?? '']?.heldBy ?? 'all'
-  const isShared = setup.faults === 'none' && !HARMLESS_IF_SHARED.has(setup.rules ?? '')
+  const { heldBy = 'all', isHarmlessIfShared = false } = mission.protocol.misconceptions[setup.rules ?? ''] ?? {}
+  const isShared = setup.faults === 'none' && !isHarmlessIfShared
   return { ...setup, position, nodes, believer: setup.believer ?? (isShared ? 'all' : heldBy) }
 }
 

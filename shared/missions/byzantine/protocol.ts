@@ -401,6 +401,8 @@ const misconceptions: ProtocolDefinition<ByzantineTypes>['misconceptions'] = {
     replaces: { decide: attackWith(total => Math.ceil(total / 2)) },
     violates: ['agreement'],
     heldBy: 'one',
+    // Generals who all break a tie the same way still agree.
+    isHarmlessIfShared: true,
   },
   'late-order-counts': { replaces: { decide: decideBy(countLateOrder) }, violates: ['agreement'], heldBy: 'one' },
   'any-doubt-retreat': { replaces: { decide: attackWith(total => total) }, violates: ['validity'], heldBy: 'one' },

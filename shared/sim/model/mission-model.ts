@@ -98,6 +98,8 @@ export interface MisconceptionModel<S extends MissionTypes> {
   violates: readonly string[]
   missesObjective?: string
   heldBy: 'one' | 'all'
+  /** Whether it does harm only if some nodes lack it. A cluster of bots then gives it to one node by default. */
+  isHarmlessIfShared?: boolean
   /** The start position that exposes it, if a run from the initial state hardly ever does. */
   position?: string
 }
