@@ -1,3 +1,4 @@
+import { clamp } from '#shared/util/arithmetic.ts'
 import type { NodePositions, Point } from './scene.ts'
 import { distancePx } from './stroke.ts'
 
@@ -42,7 +43,6 @@ export function linkPath(positions: NodePositions, [a, b]: readonly [string, str
   const start = from.r + NODE_GAP_PX
   const length = Math.max(0, segment.length - start - to.r - NODE_GAP_PX)
   const at = (along: number, beside = 0): Point => segment.at(start + along, offsetPx + beside)
-  const distanceTo = (point: Point): number =>
-    distancePx(point, at(Math.max(0, Math.min(length, segment.project(point) - start))))
+  const distanceTo = (point: Point): number => distancePx(point, at(clamp(segment.project(point) - start, 0, length)))
   return { length, at, distanceTo }
 }
