@@ -89,7 +89,7 @@ try {
   }
   process.on('SIGINT', stop)
   process.on('SIGTERM', stop)
-  // Whoever reads this message may send a signal at once.
+  // This comes after the handlers, because a program that waits for the message may send a signal at once.
   printStartupMessage(running, await reachableAddresses(host), basePath)
 } catch (error) {
   const sentence = describeStartError(error, settings)

@@ -101,7 +101,7 @@ export class BotHost {
       (setup.rules === undefined || before.faultInputs.some(isByHand))
     if (!isRepeat) return { seed: FIRST_SEED, repeated: [], earlier: null }
     const { options, cluster, faultInputs } = before
-    // The arrow keys start a run for each belief on the way through the list.
+    // A run without a violation passes on the earlier one, because arrow keys start a brief run for each belief.
     const earlier = findViolation(cluster.facts, options.setup.rules !== undefined) ?? options.earlier
     return { seed: options.seed, repeated: faultInputs, earlier }
   }

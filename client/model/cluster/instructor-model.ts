@@ -105,7 +105,7 @@ export interface ObservedCluster {
   /** The incident that the instructor is reading. A notable one stays until they choose another. */
   readonly shownIncident: Highlight | null
   readonly faultEffects: FaultEffects
-  /** The oldest first. */
+  /** The messages that were dropped by hand, the oldest first. */
   readonly drops: readonly ManualDrop[]
   /** The time of the first violation of safety, if any. */
   readonly firstUnsafeMs: SimMs | null

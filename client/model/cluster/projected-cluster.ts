@@ -20,7 +20,7 @@ export interface ClusterCaption {
   classCode: string | null
   /** Whether students play the cluster. A violation then names no node. */
   isClassRound: boolean
-  /** As in `StageOptions`. */
+  /** Whether the stage draws fewer frames, as it does in a large class. */
   sparesProcessor?: boolean
   title?: string
   /** Added to the nodes' labels, such as "traitor". */
@@ -34,14 +34,14 @@ export interface ClusterSetup {
   clockOffsetsMs: readonly number[]
 }
 
-/** A violated invariant. Bots have its first violation, and a class has its incident's cause, short of the node. */
+/** A violated invariant. For bots it has the violation itself. For a class it has the cause, but names no node. */
 export interface ProjectedViolation {
   invariant: string
-  /** A class round has none. */
+  /** The violation. It names nodes, so a class round leaves it out. */
   fact?: FactOf<'violated'>
   /** Whether its incident begins with a node's departure from the protocol. */
   isDeparture: boolean
-  /** The start of the fault that the incident cites, or the drop by hand. Null until the harm is traced. */
+  /** What the incident cites: the fact that started a fault, or a drop by hand. Null if nothing, or not yet tested. */
   fault: FactNo | ManualDrop | null
 }
 
@@ -134,7 +134,7 @@ function latestFaultOf({ observer, faultEffects }: ObservedCluster): ClusterStat
   return latest === undefined ? null : { start: latest.fact, counts: faultEffects.countsOf(latest.fact) }
 }
 
-/** Returns what the footer reports. Of a class round's events, it gets only those that the stage draws. */
+/** Returns what the footer reports. In a class round, the last event is one that the stage draws. */
 export function newsOf(
   cluster: ObservedCluster,
   speed: number,

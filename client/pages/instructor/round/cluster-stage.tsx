@@ -187,7 +187,7 @@ function StageStatus({ session, lobby, cluster }: ClusterProps) {
 function StageNote({ session, lobby, cluster, mission }: ClusterStageProps) {
   subscribeToClusters(session)
   if (lobby.phase !== 'round') return null
-  // The reason for a pause needs the room.
+  // A pause with a reason shows that reason, which leaves no space for the event.
   const event = lobby.paused && !lobby.pauseReason ? lastEventOf(cluster, 'all') : null
   if (event === null) return <p class="stage-hint">{texts.stage.hint}</p>
   return (

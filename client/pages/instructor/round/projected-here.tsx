@@ -16,7 +16,7 @@ import type { SessionProps } from '../state/session.ts'
 import { NextEventButton, pauseAction, SpeedMenu, stepToNextEvent } from './time-controls.tsx'
 import '../lesson/one-screen.css'
 
-/** Offers the quick faults, Heal all, and the speed or else the next event. Keys step and choose a cluster. */
+/** Shows the quick faults, Heal all, and Speed or Next event. Binds the keys that step and that choose a cluster. */
 export function ClusterControls({ session, lobby }: SessionProps) {
   subscribeToClusters(session)
   useKeyActions({

@@ -9,7 +9,7 @@ import { phaseOf } from '../queries.ts'
 import { parseRole } from '../state.ts'
 import type { LeaseTypes, Self } from '../state.ts'
 
-/** Says what a worker does under its lease, so that a pause can be aimed. Or else, how its last lease ended. */
+/** Says what a worker does under its lease, or else that its token was rejected or that it waits for the lock. */
 function summarizeWorker(self: Self): Badge<BadgesText>['summary'] {
   const { lease, previousLease, acquireId } = self.memory
   if (lease) return { code: 'holder', token: lease.token, phase: phaseOf(self) }
