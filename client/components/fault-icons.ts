@@ -4,6 +4,7 @@ import type { IconName } from './icon.tsx'
 const icons: { readonly [type: string]: IconName } = {
   partition: 'cut',
   'one-way': 'oneway',
+  link: 'link-down',
   flapping: 'flapping',
   bridge: 'bridge',
   ring: 'ring',

@@ -5,10 +5,12 @@ import { intParam, toNodeList } from '../faults/common.ts'
 import type { FaultRef } from '../faults/effects.ts'
 import { faultRegistry } from '../faults/index.ts'
 import type { FaultId, faults } from '../faults/index.ts'
+import type { SuggestedFault } from '../faults/suggested.ts'
 import { formatText } from '../i18n/message.ts'
 import type { TextMessage } from '../i18n/message.ts'
 import { fail } from '../sim/model/assert.ts'
 import type { Fault, FaultField, FaultParams, FaultPreset } from '../sim/model/fault.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { ActionRefusal, FaultRefusal } from '../sim/model/refusals.ts'
 import { describeRefusal, describeUnknownRefusal } from './refusals.ts'
 
@@ -153,3 +155,11 @@ export const labelFaults = (): { readonly [type: string]: LabelledFault } =>
 
 /** The faults for forms and menus. A simulation takes the plain ones, because these have translated units. */
 export const labelledFaults = /* @__PURE__ */ labelFaults()
+
+/** Names a button or preset of a mission where it stands alone, such as `Drop 60%` or `Pause: A short stall`. */
+export function suggestedFaultTitle(mission: Pick<Mission, 'faults'>, fault: SuggestedFault): string {
+  const { id, type } = fault
+  const preset = labelledFaults[type]?.presets.find(item => `${type}/${item.id}` === id)
+  if (preset === undefined) return faultLabel(fault)
+  return `${faultTitle(type)}: ${mission.faults.leaderTracker === undefined ? preset.leaderlessTitle : preset.title}`
+}

@@ -11,6 +11,7 @@ import { duplicate } from './network/duplicate.ts'
 import { flapping } from './network/flapping.ts'
 import { hold } from './network/hold.ts'
 import { latency } from './network/latency.ts'
+import { link } from './network/link.ts'
 import { loss } from './network/loss.ts'
 import { oneWay } from './network/one-way.ts'
 import { partition } from './network/partition.ts'
@@ -26,6 +27,7 @@ import { slowNode } from './node/slow-node.ts'
 export const faults = {
   partition,
   'one-way': oneWay,
+  link,
   flapping,
   bridge,
   ring,

@@ -1,7 +1,7 @@
 import type { FaultId } from '#shared/faults/index.ts'
 import { clockBump, clockDrift, clockStrobe } from './clocks.ts'
 import { corrupt, duplicate } from './duplication-corruption.ts'
-import { bridge, flapping, oneWay, partition, ring } from './partitions.ts'
+import { bridge, flapping, link, oneWay, partition, ring } from './partitions.ts'
 import type { FaultDefinition } from './definition.ts'
 import { latency } from './latency.ts'
 import { burstLoss, loss } from './loss.ts'
@@ -13,6 +13,7 @@ import { slowNode } from './slow.ts'
 export const definitions: { readonly [id in FaultId]: FaultDefinition } = {
   partition,
   'one-way': oneWay,
+  link,
   flapping,
   bridge,
   ring,

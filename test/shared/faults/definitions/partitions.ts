@@ -113,6 +113,27 @@ export const oneWay: FaultDefinition = {
   },
 }
 
+const linksBetween = (params: FaultParams, ids: readonly NodeId[]): FaultScope => {
+  const ends = [nodesOf(params, 'from'), nodesOf(params, 'to')]
+  return linksWhere(ids, (from, to) => ends.some((end, index) => end.includes(from) && ends[1 - index]!.includes(to)))
+}
+
+export const link: FaultDefinition = {
+  sample: { from: ['A'], to: ['C', 'D'] },
+  scope: linksBetween,
+  checks: {
+    'any two ends in a cluster of four': {
+      verify(registry) {
+        const ids = nodeIds(4)
+        for (const from of properSubsets(ids))
+          for (const to of properSubsets(ids))
+            ensurePartitioned(registry, 'link', { from, to }, ids.length, linksBetween({ from, to }, ids))
+      },
+      mutants: { 'leaves one link connected': oneLinkOpen, 'partitions one extra link': oneLinkMore },
+    },
+  },
+}
+
 export const bridge: FaultDefinition = {
   sample: { bridge: 'C', side: ['A', 'D'] },
   scope: (params, ids) =>
