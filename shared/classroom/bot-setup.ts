@@ -1,5 +1,7 @@
 // The set-up of a cluster of bots, which the page `/bots` holds in its address and a lesson stores in a step.
 
+import type { FaultChoice } from '../chaos/fault-choice.ts'
+import type { Outage } from '../outages/index.ts'
 import { nodeCountOf, nodeIds, seatCountOf } from '../sim/create-world.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
 import { clusterSizeRange } from './cluster-size.ts'
@@ -16,11 +18,20 @@ export interface BotSetup {
    * Default: `one` under a plan. Else `all` if that does harm, so that a fault by hand hits a believer anywhere.
    */
   believer?: string | undefined
-  faults: (typeof BOT_FAULTS)[number]
+  /** `random`, which older lessons and addresses hold, is the random plan of the first seed. */
+  faults: FaultChoice | 'random'
+  /** The cluster's parameters that differ from their defaults. */
+  chosen?: { readonly [name: string]: number } | undefined
   /** The number of nodes. Default: the start position's, or else the mission's. */
   nodes?: number | undefined
   /** The start position. Default: the misconception's, if it needs one. */
   position?: string | undefined
+}
+
+/** Returns the set-up in which bots play an outage as it happened, or cured. */
+export function botSetupOfOutage(outage: Outage, version: 'before' | 'cured' = 'before'): BotSetup {
+  const { id, missionId, nodes } = outage
+  return { missionId, faults: { outage: id }, nodes, ...outage[version], believer: 'all' }
 }
 
 /** Returns the numbers of nodes with which bots can play the mission, or its start position. */

@@ -19,7 +19,7 @@ export function parseAddress(fragment: string): ParsedAddress {
     mission,
     rules,
     believer,
-    faults: source = DEFAULT_SETUP.faults,
+    faults: source = 'mission',
     nodes,
     position,
   } = Object.fromEntries(new URLSearchParams(fragment.replace(/^#/, '')))

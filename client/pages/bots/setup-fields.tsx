@@ -64,7 +64,7 @@ export function BotSetupFields({ mission, setup, onChange }: BotSetupFieldsProps
       )}
       <SelectField
         label={texts.faults}
-        value={faults}
+        value={typeof faults === 'string' ? faults : 'mission'}
         options={BOT_FAULTS}
         nameOf={source => texts.faultSources[source]}
         onChange={source => onChange({ ...setup, faults: source })}

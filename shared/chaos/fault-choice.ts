@@ -1,0 +1,19 @@
+import { findOutage } from '../outages/index.ts'
+import { fail } from '../sim/model/assert.ts'
+import { PLAN_FORMAT } from './plan.ts'
+import type { FaultPlan } from './plan.ts'
+
+/**
+ * The faults of a single round, a lesson's round or a cluster of bots: the mission's plan, none but those by hand, a
+ * real outage, or any other plan. A random plan is one whose steps equal those of its seed.
+ */
+export type FaultChoice = 'mission' | 'none' | { outage: string } | { plan: FaultPlan }
+
+const EMPTY_PLAN: FaultPlan = { format: PLAN_FORMAT, title: 'No faults', missionId: null, seed: null, steps: [] }
+
+/** Returns the plan that replaces the mission's, or null if the mission's runs. Throws for an unknown outage. */
+export function planOfChoice(choice: FaultChoice): FaultPlan | null {
+  if (choice === 'mission') return null
+  if (choice === 'none') return EMPTY_PLAN
+  return 'plan' in choice ? choice.plan : (findOutage(choice.outage)?.plan ?? fail(`no outage ${choice.outage}`))
+}
