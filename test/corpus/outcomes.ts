@@ -7,6 +7,7 @@ import { versionOf } from '#shared/challenges/challenge.ts'
 import type { Challenge } from '#shared/challenges/challenge.ts'
 import { runChallengeInSteps } from '#shared/challenges/run.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
+import { codedKindsOf } from '#shared/lesson/homework/code/coded-actions.ts'
 import { gameVersionOf, parseSiteLink } from '#shared/lesson/homework/site-link.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { checkAttack } from '#shared/puzzles/run.ts'
@@ -15,7 +16,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { ChallengeSetting } from '#shared/sim/model/challenge.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
-import { actionSpecsOf } from '#shared/sim/model/wait.ts'
+import { actionSpecOf } from '#shared/sim/model/wait.ts'
 import { parseRecording, replay } from '../helpers/recordings.ts'
 import { check } from '../shared/lesson/homework/solved.ts'
 import { judgeOption } from '../shared/missions/card-students.ts'
@@ -81,7 +82,7 @@ export function outcomeOfCode(exercise: Exercise, code: string) {
 
 /** Returns a mission's actions in the order by which a homework code numbers them, also those that no code uses. */
 export const codedActionsOf = (mission: Mission): string[] =>
-  actionSpecsOf(mission).map(([kind, { fields }]) => `${kind}(${Object.keys(fields).join(', ')})`)
+  codedKindsOf(mission).map(kind => `${kind}(${Object.keys(actionSpecOf(mission, kind)!.fields).join(', ')})`)
 
 /** Reads the address of homework on a static site. The site refuses one that is not `isCurrent`. */
 export function outcomeOfSiteLink(link: string) {

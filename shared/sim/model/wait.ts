@@ -39,9 +39,3 @@ export function actionSpecOf({ protocol }: Pick<MissionModel, 'protocol'>, kind:
   if (Object.hasOwn(protocol.actions, kind)) return protocol.actions[kind]
   return noteSpecs.get(kind)
 }
-
-/** Returns every kind of action that a node can take, with its specification. */
-export const actionSpecsOf = ({ protocol }: Pick<MissionModel, 'protocol'>): [kind: string, spec: Spec][] => [
-  ...Object.entries(protocol.actions),
-  ...noteSpecs,
-]

@@ -1,16 +1,17 @@
-// Encodes a student's moves as bits. The mission's field definitions determine the layout of each action, so no names
-// are written and a new mission needs no change here. The format cannot express faults, seat changes or other nodes'
+// Encodes a student's moves as bits. `coded-actions.ts` numbers the actions, and the mission's field definitions
+// determine the layout of each, so no names are written. The format cannot express faults, seat changes or other nodes'
 // actions.
 
 import type { SentAction } from '../../../seat/action.ts'
-import { assert, unreachable } from '../../../sim/model/assert.ts'
+import { assert, fail, unreachable } from '../../../sim/model/assert.ts'
 import type { Field } from '../../../sim/model/fields.ts'
 import type { Mission } from '../../../sim/model/mission.ts'
 import type { Json, NodeId } from '../../../sim/model/types.ts'
+import { actionSpecOf } from '../../../sim/model/wait.ts'
 import { MOVES_MAX } from '../limits.ts'
 import type { HomeworkMove } from '../play.ts'
 import type { BitReader, BitWriter } from './bits.ts'
-import { actionSpecOf, actionSpecsOf } from '../../../sim/model/wait.ts'
+import { codedKindsOf } from './coded-actions.ts'
 
 /** The Golomb order (see `bits.ts`) for the time between moves, which is typically a few seconds, about 2^11 ms. */
 const GAP_ORDER = 11
@@ -21,6 +22,9 @@ const TIMESTAMP_ORDER = 3
 
 /** The message and request that were answered last. The next ones are encoded as deltas from these. */
 type LastAnswered = { message: number; request: number }
+
+const specOf = (mission: Mission, kind: string) =>
+  actionSpecOf(mission, kind) ?? fail(`mission ${mission.id} has no action ${kind}`)
 
 function asNumber(value: Json): number {
   assert(typeof value === 'number', 'a move that was played has a number here')
@@ -90,12 +94,12 @@ export function writeMoves(
   mission: Mission,
   nodes: readonly NodeId[],
 ): void {
-  const kinds = actionSpecsOf(mission).map(([kind]) => kind)
+  const kinds = codedKindsOf(mission)
   const latest = { message: 0, request: 0 }
   writer.natural(moves.length, COUNT_ORDER)
   for (const [index, { atMs, action }] of moves.entries()) {
-    const spec = actionSpecOf(mission, action.kind)
-    assert(spec !== undefined, `mission ${mission.id} has no action ${action.kind}`)
+    assert(kinds.includes(action.kind), `a homework code of ${mission.id} cannot hold the action ${action.kind}`)
+    const spec = specOf(mission, action.kind)
     writer.natural(atMs - (moves[index - 1]?.atMs ?? 0), GAP_ORDER)
     writer.choice(kinds.indexOf(action.kind), kinds.length)
     for (const [name, field] of Object.entries(spec.fields)) {
@@ -110,12 +114,13 @@ export function writeMoves(
 
 /** Reads moves in chronological order, without checking that they are playable. Throws `DecodeError`. */
 export function readMoves(reader: BitReader, mission: Mission, nodes: readonly NodeId[]): HomeworkMove[] {
-  const specs = actionSpecsOf(mission)
+  const kinds = codedKindsOf(mission)
   const latest = { message: 0, request: 0 }
   let atMs = 0
   return Array.from({ length: reader.count(MOVES_MAX, COUNT_ORDER) }, () => {
     atMs += reader.natural(GAP_ORDER)
-    const [kind, spec] = reader.choice(specs)
+    const kind = reader.choice(kinds)
+    const spec = specOf(mission, kind)
     const action: SentAction = { kind }
     for (const [name, field] of Object.entries(spec.fields))
       if (spec.autofill === undefined || reader.flag()) action[name] = readField(reader, field, nodes, latest)
