@@ -1,11 +1,12 @@
 // Schemas for slides and lesson plans. `shared/lesson` checks that the ids in them exist.
 
 import { z } from 'zod'
-import { TITLE_LENGTH_MAX } from '../classroom/limits.ts'
+import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
 import {
   CUES_MAX,
   LESSON_FAULTS,
   LESSON_FORMAT,
+  MOMENT_FRAGMENT_LENGTH_MAX,
   STEP_KINDS,
   STEP_MINUTES_MAX,
   STEP_MINUTES_UNIT,
@@ -26,6 +27,7 @@ import {
 import type { Slide } from '../classroom/lesson/slides.ts'
 import { LEVELS, STAGES } from '../sim/model/types.ts'
 import { botSetupSchema } from './bot-setup-schema.ts'
+import { faultChoiceSchema } from './fault-choice-schema.ts'
 import { questionFields } from './question-schemas.ts'
 import { singleLineTextSchema } from './single-line-text.ts'
 
@@ -75,8 +77,9 @@ const text = variant('text')
     if (title === '' && markdown.trim() === '')
       context.addIssue({ code: 'too_small', path: ['title'], origin: 'string', minimum: 1 })
   })
+const moment = z.strictObject({ recording: id, fragment: z.string().max(MOMENT_FRAGMENT_LENGTH_MAX) })
 const question = variant('question')
-  .extend({ ...questionFields, ...late })
+  .extend({ ...questionFields, moment: moment.exactOptional(), ...late })
   .superRefine(({ options, right }, context) => {
     if (new Set(options).size < options.length)
       context.addIssue({ code: 'custom', path: ['options'], message: 'must differ from each other' })
@@ -100,6 +103,10 @@ const cue = z.discriminatedUnion('kind', [
   variant('round').extend({
     // An older lesson may have a round above the limit, which `roundMinutesOf` shortens.
     minutes,
+    missionId: id.exactOptional(),
+    clusterSize: z.int().min(CLUSTER_SIZE_MIN).max(CLUSTER_SIZE_MAX).exactOptional(),
+    chosen: z.record(id, z.int()).exactOptional(),
+    faults: faultChoiceSchema.exactOptional(),
     stage: z.enum(STAGES).exactOptional(),
     position: id.exactOptional(),
     isPractice: z.boolean().exactOptional(),

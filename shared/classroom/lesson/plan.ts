@@ -1,6 +1,7 @@
 // A lesson plan is the schedule of one lesson: a list of timed steps, each with cues that the instructor advances
 // through. The built-in plans are in `shared/lesson/plans`.
 
+import type { FaultChoice } from '../../chaos/fault-choice.ts'
 import type { Level, Stage } from '../../sim/model/types.ts'
 import type { BotSetup } from '../bot-setup.ts'
 import type { Question } from '../questions/question.ts'
@@ -83,12 +84,7 @@ export type Cue = { late?: LateCuePolicy } & (
   | { kind: 'sentences' | 'mistakes' }
   /** Sets up the mission and starts its briefing. */
   | { kind: 'rules' }
-  /**
-   * Like `rules`, and the next press starts the round. `position` is the id of a start position of the mission. A
-   * practice round has no faults and no result. With `isVoted`, one of the mission's questions is due during the round.
-   * The stage is guided by default, and always in practice. For the stage `challenge`, see `resolveCue`.
-   */
-  | { kind: 'round'; minutes: number; stage?: Stage; position?: string; isPractice?: boolean; isVoted?: boolean }
+  | Round
   /** The instructor opens the lab, which is another page. */
   | { kind: 'lab' }
   | QuestionCue
@@ -101,9 +97,40 @@ export type BotsCue = { kind: 'demo'; bots?: BotSetup }
 export const botSetupOf = ({ bots }: BotsCue, missionId: string): BotSetup => bots ?? { missionId, faults: 'mission' }
 
 /** A question that the instructor prepared. Its vote opens when the lesson reaches it. */
-export type QuestionCue = { kind: 'question' } & Pick<Question, 'text' | 'options' | 'right'>
+export type QuestionCue = { kind: 'question'; moment?: Moment } & Pick<Question, 'text' | 'options' | 'right'>
+
+/** A moment of a past round: its recording's id, which gives access to it, and the fragment of the replay's address. */
+export interface Moment {
+  recording: string
+  fragment: string
+}
+
+/** The longest fragment of a moment, in characters. */
+export const MOMENT_FRAGMENT_LENGTH_MAX = 500
 
 export type RoundCue = Extract<Cue, { kind: 'round' }>
+
+/** Sets up a round and starts its briefing. The next press starts the round. */
+interface Round {
+  kind: 'round'
+  minutes: number
+  /** Default: the lesson's. */
+  missionId?: string
+  /** Default: the class's, or the closest that the mission allows. */
+  clusterSize?: number
+  /** The cluster-wide parameters. Default: those that the class has, if its mission and size stay. */
+  chosen?: { readonly [name: string]: number }
+  /** Default: the mission's plan. */
+  faults?: FaultChoice
+  /** Guided by default, and always in practice. For the stage `challenge`, see `resolveCue`. */
+  stage?: Stage
+  /** The id of a start position of the mission. */
+  position?: string
+  /** A practice round has no faults and no result. */
+  isPractice?: boolean
+  /** Whether one of the mission's questions is due during the round. */
+  isVoted?: boolean
+}
 
 /** What a stored cue does in the topic of its lesson. */
 export type ResolvedCue = Cue | { kind: 'challenge'; late?: LateCuePolicy }
@@ -167,8 +194,8 @@ export interface RunningLesson {
 
 /** Maximum number of lessons that are saved with one class. */
 export const SAVED_LESSONS_MAX = 50
-export const STEPS_MAX = 16
 export const CUES_MAX = 60
+export const STEPS_MAX = CUES_MAX
 export const STEP_MINUTES_MAX = 120
 export const STEP_MINUTES_UNIT = 0.5
 /** The time for a worksheet, unless the instructor sets another. */

@@ -14,6 +14,12 @@ import { savedLessons, useSavedLessons } from './saved-lessons.ts'
 /** The lesson that the dialog of lessons edits, or null while it lists them. */
 export const editedLesson = signal<LessonPlan | null>(null)
 
+/** Opens the editor on a lesson, or on its draft if it has one. */
+export function openLessonEditor(session: InstructorSession, plan: LessonPlan): void {
+  editedLesson.value = plan
+  session.sheet.value = 'session'
+}
+
 interface EditLessonLinkProps {
   session: InstructorSession
   plan: LessonPlan
@@ -22,12 +28,8 @@ interface EditLessonLinkProps {
 
 /** Opens a lesson in the editor. If the lesson has a draft, says that starting the lesson would not include it. */
 export function EditLessonLink({ session, plan, label = texts.edit.open }: EditLessonLinkProps) {
-  const open = (): void => {
-    editedLesson.value = plan
-    session.sheet.value = 'session'
-  }
   return (
-    <LinkButton opensDialog onClick={open}>
+    <LinkButton opensDialog onClick={() => openLessonEditor(session, plan)}>
       {findDraft(plan) === undefined ? label : texts.edit.openDraft}
     </LinkButton>
   )
