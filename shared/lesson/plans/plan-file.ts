@@ -7,6 +7,7 @@ import { lessonPlanSchema } from '../../wire/lesson-plan.ts'
 import { cuePositionsOf } from './cues.ts'
 import { findUnknownIdInPlan } from './unknown-ids.ts'
 import type { UnknownId } from './unknown-ids.ts'
+import { withoutMoments } from './without-moments.ts'
 import { upgradeLessonPlan } from '../../sim/model/stored-names.ts'
 
 /** Maximum length of a file in characters: enough for the largest plan with any indentation. */
@@ -33,7 +34,8 @@ export type LessonPlanError = Partial<CuePosition> &
 
 export type LessonParseResult = { ok: true; plan: LessonPlan } | { ok: false; error: LessonPlanError }
 
-export const encodeLessonPlan = (plan: LessonPlan): string => `${JSON.stringify(plan, null, 2)}\n`
+/** Returns the text of a lesson's file, which is meant for others and so has no moments. */
+export const encodeLessonPlan = (plan: LessonPlan): string => `${JSON.stringify(withoutMoments(plan), null, 2)}\n`
 
 function constraintOf(issue: z.core.$ZodIssue): FieldConstraint {
   switch (issue.code) {
