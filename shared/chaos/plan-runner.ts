@@ -7,9 +7,12 @@ import { TURN_MS } from '../sim/model/plan.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import type { World } from '../sim/model/world.ts'
 import { faultRegistry } from '../faults/index.ts'
+import type { FaultParams } from '../sim/model/fault.ts'
+import { isFaultParams } from '../sim/validate-fault.ts'
 import { sameJson } from '../util/json.ts'
 import type { LockHolder } from './leaders.ts'
 import { resolveSelectors } from './selectors.ts'
+import { awaitedIds, referencedIds, replaceReferences } from './step-references.ts'
 
 /** Polling interval for the conditions of steps, in simulated ms. */
 export const POLL_INTERVAL_MS = 500
@@ -36,11 +39,16 @@ export interface PlanContext {
   hasReached?: (milestone: string) => boolean
   /** The ids of the faults that the instructor has started or extended. */
   manualIds?: ReadonlySet<string>
+  /** When the latest of the instructor's partitions ended. Absent if none has. */
+  manualPartitionEndMs?: SimMs | undefined
 }
 
 /** Returns a step's explicit id, or one derived from its index in the plan. */
 export const stepId = (step: PlanStep, index: number): string =>
   step.do === 'fault' && step.id !== undefined ? step.id : `plan${index}`
+
+/** Returns the id of the fault that a step of the plan with this name starts. */
+export const faultIdOf = (planName: string, id: string): string => (planName === '' ? id : `${planName}.${id}`)
 
 /**
  * Returns the node whose turn it is. All nodes take turns, in an order that depends on the seed. The first node never
@@ -102,23 +110,29 @@ interface PendingStep {
   deferredToMs?: SimMs
 }
 
-/** The time from the end of one partition to the start of a planned one that has waited for it. */
+/** The least time from the end of the instructor's partition to a planned one, and between those that have waited. */
 export const DEFERRAL_MS = 20_000
 
-const isPolled = ({ step, deferredToMs }: PendingStep): boolean => step.when !== undefined || deferredToMs !== undefined
+/** Returns whether a fault divides the cluster into sides. */
+export const isPartition = ({ type }: { type: string }): boolean => ['partition', 'flapping', 'bridge'].includes(type)
+
+const isPolled = ({ step, deferredToMs }: PendingStep): boolean =>
+  step.when !== undefined || deferredToMs !== undefined || referencedIds(step).length > 0
 
 /**
  * Returns whether a due step has to wait, and notes until when. A planned partition waits for the instructor's, because
  * both together would split the cluster in a way that neither intends. After that it waits for any, such as one in
  * `starting`, so that those that have piled up come one at a time.
  */
-function defer(pending: PendingStep, { world, manualIds }: PlanContext, starting: readonly PlanInput[]): boolean {
+function defer(pending: PendingStep, context: PlanContext, starting: readonly PlanInput[]): boolean {
+  const { world, manualIds, manualPartitionEndMs = -Infinity } = context
   const { step } = pending
-  if (step.do !== 'fault' || step.type !== 'partition') return false
-  const isObstacle = ({ id, type }: { id: string; type: string }): boolean =>
-    type === 'partition' && (pending.deferredToMs !== undefined || manualIds?.has(id) === true)
+  if (step.do !== 'fault' || !isPartition(step)) return false
+  const isObstacle = (fault: { id: string; type: string }): boolean =>
+    isPartition(fault) && (pending.deferredToMs !== undefined || manualIds?.has(fault.id) === true)
   if (world.faults.some(isObstacle) || starting.some(input => input.kind === 'fault' && isObstacle(input)))
     pending.deferredToMs = world.nowMs + DEFERRAL_MS
+  else if (world.nowMs < manualPartitionEndMs + DEFERRAL_MS) pending.deferredToMs ??= manualPartitionEndMs + DEFERRAL_MS
   return world.nowMs < (pending.deferredToMs ?? 0)
 }
 
@@ -148,6 +162,9 @@ export class RunningPlan {
   readonly #started: (PendingStep & { startedMs: SimMs })[] = []
   /** For each started fault, the time of the first poll after it ended; null while it is active. */
   readonly #ended = new Map<string, SimMs | null>()
+  /** The parameters with which each fault started, for the steps that name its nodes. */
+  readonly #resolved = new Map<string, FaultParams>()
+  readonly #cancelledIds: string[] = []
   /** Time of the next poll. Polls run from the start of the plan, because some conditions measure a duration. */
   #pollAtMs: SimMs
   #leaderSinceMs: SimMs | null = null
@@ -167,7 +184,7 @@ export class RunningPlan {
   }
 
   #qualifyId(id: string): string {
-    return this.#name === '' ? id : `${this.#name}.${id}`
+    return faultIdOf(this.#name, id)
   }
 
   /** Returns the time at which `poll` should next be called, or null if no steps remain. */
@@ -197,24 +214,54 @@ export class RunningPlan {
       const { when = null } = step
       if (dueMs > nowMs) break
       if (defer(pending, context, inputs)) continue
+      if (referencedIds(step).some(other => !this.#resolved.has(this.#qualifyId(other)))) continue
       if (when !== null && (!isPollDue || !this.#holds(when, context) || this.#awaitsTurn(pending, context))) continue
       this.#markStarted(pending, nowMs)
-      inputs.push(
-        step.do === 'halt'
-          ? { kind: 'halt', atMs: nowMs, step: id }
-          : toFaultInput(step, id, context, this.#seed ?? context.world.seed),
-      )
+      inputs.push(step.do === 'halt' ? { kind: 'halt', atMs: nowMs, step: id } : this.#startFault(step, id, context))
     }
     return inputs
   }
 
+  #startFault(planned: PlannedFault, id: string, context: PlanContext): FaultInput {
+    const aimed = replaceReferences(planned, ({ step, field }) => this.#resolved.get(this.#qualifyId(step))?.[field])
+    const input = toFaultInput(aimed, id, context, this.#seed ?? context.world.seed)
+    this.#noteNodes(input)
+    return input
+  }
+
+  #noteNodes({ id, params }: FaultInput): void {
+    if (isFaultParams(params)) this.#resolved.set(id, params)
+  }
+
+  /** The ids of the faults that were cancelled before they started. */
+  get cancelledIds(): readonly string[] {
+    return this.#cancelledIds
+  }
+
+  /** Returns whether the fault with this id has yet to start. */
+  isPending(id: string): boolean {
+    return this.#pending.some(pending => pending.id === id)
+  }
+
+  /** Cancels a pending step, and those that wait for it or name its nodes. */
+  #cancel(id: string): void {
+    if (!this.isPending(id)) return
+    this.#pending = this.#pending.filter(pending => pending.id !== id)
+    this.#cancelledIds.push(id)
+    for (const { step, id: other } of this.#pending)
+      if (awaitedIds(step).some(awaited => this.#qualifyId(awaited) === id)) this.#cancel(other)
+  }
+
   /** Records that an input was applied. If it came from a step of this plan, that step is no longer pending. */
   markApplied(input: Input): void {
+    if (input.kind === 'cancel-fault') return this.#cancel(input.id)
     const id = input.kind === 'fault' ? input.id : input.kind === 'halt' ? input.step : undefined
     if (id === undefined || !this.#isOwn(id)) return
     const pending = this.#pending.find(other => other.id === id)
     if (pending !== undefined) this.#markStarted(pending, input.atMs)
-    if (input.kind === 'fault') this.#ended.set(id, null)
+    if (input.kind !== 'fault') return
+    this.#ended.set(id, null)
+    this.#noteNodes(input)
   }
 
   #markStarted(pending: PendingStep, startedMs: SimMs): void {

@@ -4,20 +4,10 @@
 import { z } from 'zod'
 import { NODES_MAX, TIME_MS_MAX } from '../sim/model/limits.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
-import { PLAN_FORMAT } from './plan.ts'
+import { PLAN_FORMAT, PLAN_STEPS_MAX, TITLE_LENGTH_MAX, TITLE_PATTERN } from './plan.ts'
 import type { PlanExpectedValue } from './plan-errors.ts'
 import { boundedList, boundedKeyCount, FIELDS_MAX } from './bounded-schemas.ts'
 
-/** Maximum number of steps in a plan. */
-export const PLAN_STEPS_MAX = 40
-/** Maximum length of a plan as compact JSON. It must fit in a WebSocket message of 8,192 bytes. */
-export const PLAN_CHARS_MAX = 7_000
-const TITLE_LENGTH_MAX = 80
-/**
- * Refuses control characters, lone surrogates, and the marks that change the direction of the text after them. Other
- * format characters are allowed, because emoji and some scripts need them.
- */
-const TITLE_PATTERN = /^[^\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069]+$/u
 const NAME_LENGTH_MAX = 40
 
 /** Expected values by Zod error message, because a Zod message can only be a string. */

@@ -4,6 +4,23 @@ import type { Seed, Json } from '../sim/model/types.ts'
 /** Format tag of the fault plan files that instructors save, load and share. `validate-plan.ts` parses them. */
 export const PLAN_FORMAT = 'netsplit-plan/1'
 
+/** Maximum number of steps in a plan. */
+export const PLAN_STEPS_MAX = 40
+/** Maximum length of a plan as compact JSON. It must fit in a WebSocket message of 8,192 bytes. */
+export const PLAN_CHARS_MAX = 7_000
+export const TITLE_LENGTH_MAX = 80
+/**
+ * Refuses control characters, lone surrogates, and the marks that change the direction of the text after them. Other
+ * format characters are allowed, because emoji and some scripts need them.
+ */
+export const TITLE_PATTERN = /^[^\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069]+$/u
+
+/** Returns as much of a text as a plan's title can hold. */
+export const fitTitle = (text: string): string =>
+  Array.from(text.slice(0, TITLE_LENGTH_MAX))
+    .filter(char => TITLE_PATTERN.test(char))
+    .join('')
+
 export interface FaultPlan {
   format: typeof PLAN_FORMAT
   title: string

@@ -6,10 +6,11 @@ import type { z } from 'zod'
 import { faultRegistry } from '../faults/index.ts'
 import { stepId } from './plan-runner.ts'
 import { resolveSelectors, selectorsFor } from './selectors.ts'
-import { PLAN_FORMAT } from './plan.ts'
+import { PLAN_CHARS_MAX, PLAN_FORMAT } from './plan.ts'
 import type { FaultPlan } from './plan.ts'
 import type { ActualValue, PlanError, PlanExpectedValue } from './plan-errors.ts'
-import { decodeExpected, PLAN_CHARS_MAX, planSchema } from './plan-schema.ts'
+import { decodeExpected, planSchema } from './plan-schema.ts'
+import { awaitedIds, replaceReferences } from './step-references.ts'
 import { nodeIds } from '../sim/create-world.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
@@ -20,6 +21,7 @@ import type { FaultRefusal } from '../sim/model/refusals.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 import { upgradeFaultPlan } from '../sim/model/stored-names.ts'
+import { getOrInsert } from '../util/collections.ts'
 import { findMission } from '../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
@@ -146,7 +148,9 @@ export function validatePlan(missions: MissionsById, plan: FaultPlan, target: Pl
   if (chars > PLAN_CHARS_MAX) return { code: 'too-long', chars, max: PLAN_CHARS_MAX }
   const mission = target.mission ?? planMission
   const names = steps.map(stepId)
-  for (const [stepIndex, step] of steps.entries()) {
+  const cycle = findCycle(steps, names)
+  if (cycle !== null) return cycle
+  for (const [stepIndex, step] of inlineReferences(steps, names).entries()) {
     const conditionError = validateCondition(missions, steps, stepIndex, mission, target.position)
     if (step.do === 'halt') {
       if (conditionError !== null) return conditionError
@@ -167,26 +171,49 @@ export function validatePlan(missions: MissionsById, plan: FaultPlan, target: Pl
     const error = validateStep(step, ['steps', stepIndex], mission, target.nodes) ?? conditionError
     if (error !== null) return error
   }
-  return findCycle(steps, names)
+  return null
 }
 
 /** Returns an error if steps wait for each other in a cycle, because none of them would ever start. */
 function findCycle(steps: readonly PlanStep[], names: readonly string[]): PlanError | null {
-  const next = (stepIndex: number): number => {
-    const step = steps[stepIndex]
-    return step?.do === 'fault' && step.when?.kind === 'after' ? names.indexOf(step.when.fault) : -1
-  }
-  for (const stepIndex of steps.keys()) {
-    const chain: number[] = []
-    for (let index = stepIndex; index >= 0 && !chain.includes(index); index = next(index)) chain.push(index)
-    if (next(chain.at(-1) ?? stepIndex) === stepIndex)
-      return {
-        code: 'circle',
-        path: `steps[${stepIndex}].when.fault`,
-        names: [...chain, stepIndex].map(index => names[index] ?? ''),
+  const awaited = steps.map((step, own) =>
+    awaitedIds(step)
+      .map(id => names.indexOf(id))
+      .filter(index => index >= 0 && index !== own),
+  )
+  for (const [first, step] of steps.entries()) {
+    const chains = new Map([[first, [first]]])
+    // The iteration also visits the entries that it adds.
+    for (const [last, chain] of chains)
+      for (const next of awaited[last] ?? []) {
+        if (next === first)
+          return {
+            code: 'circle',
+            path: `steps[${first}].${step.when?.kind === 'after' ? 'when.fault' : 'params'}`,
+            names: [...chain, first].map(index => names[index] ?? ''),
+          }
+        if (!chains.has(next)) chains.set(next, [...chain, next])
       }
   }
   return null
+}
+
+/**
+ * Returns the steps of a plan without cycles, with each reference replaced by the nodes or selectors that it stands
+ * for. A reference to no other step's nodes stays, and is reported like an unknown selector.
+ */
+function inlineReferences(steps: readonly PlanStep[], names: readonly string[]): PlanStep[] {
+  const inlined = new Map<PlannedFault, PlannedFault>()
+  const inline = (step: PlannedFault): PlannedFault =>
+    getOrInsert(inlined, step, () =>
+      replaceReferences(step, ({ step: id, field }) => {
+        const other = steps[names.indexOf(id)]
+        if (other?.do !== 'fault' || other === step) return undefined
+        const type = faultRegistry[other.type]?.fields?.[field]?.type
+        return type === 'nodes' || type === 'node' ? inline(other).params[field] : undefined
+      }),
+    )
+  return steps.map(step => (step.do === 'halt' ? step : inline(step)))
 }
 
 function validateStep(

@@ -145,6 +145,7 @@ const input = z.discriminatedUnion('kind', [
     ...planFieldSchemas,
     instead: z.literal(true).exactOptional(),
   }),
+  z.strictObject({ kind: z.literal('cancel-fault'), atMs, id: shortText }),
   z.strictObject({ kind: z.literal('bookmark'), atMs, text: shortText }),
   z.strictObject({
     kind: z.literal('prediction'),

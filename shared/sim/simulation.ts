@@ -285,6 +285,7 @@ function submit(run: Run, input: Input): void {
       run.world.ended = true
       return
     case 'plan':
+    case 'cancel-fault':
     case 'bookmark':
     case 'prediction':
     case 'bet':

@@ -4,6 +4,7 @@ import type { LabelledFault, LabelledField, LabelledPreset } from '#shared/descr
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import { texts } from '#text/instructor-view'
+import { texts as stepTexts } from '#text/plan-steps'
 import { language } from '#language'
 import { groupBy } from '#shared/util/group-by.ts'
 import { describeFault, describeFaultRefusal } from '#shared/describe/faults.ts'
@@ -93,7 +94,7 @@ type FaultGroup = keyof typeof texts.groups
 
 /** Returns the form's label for a node selector. A node id is returned unchanged. */
 export const targetName = (target: string, isLeaderless = false): string =>
-  isNodeSelector(target) ? texts.targets[isLeaderless && target === 'leader' ? 'any' : target] : target
+  isNodeSelector(target) ? stepTexts.targets[isLeaderless && target === 'leader' ? 'any' : target] : target
 
 /** A sample cluster to which a fault is applied in order to classify it. */
 const SAMPLE_NODES = ['A', 'B', 'C', 'D', 'E']

@@ -5,7 +5,7 @@ import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import type { PlanStep, PlanCondition } from '#shared/sim/model/plan.ts'
+import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { readPlanFile } from '../chaos.ts'
 import { formatCount, formatTable, indented } from '../print.ts'
 import { minutesOption, missionOption, nodesOption } from '../sim-options.ts'
@@ -13,14 +13,14 @@ import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { integerOption } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
 import { UsageError, parseInteger } from '../usage.ts'
-import { formatClock, formatSeconds, capitalize } from '#shared/i18n/format.ts'
+import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
 import { missions, missionOf } from '#shared/missions/index.ts'
 import { faultTitle, labelledFaults, describeFault } from '#shared/describe/faults.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { Fault, FaultField } from '#shared/sim/model/fault.ts'
-import { texts } from '#text/instructor-view'
-import { isNodeSelector } from '#shared/chaos/selectors.ts'
+import { describeStep } from '#shared/describe/plan-steps.ts'
+import { texts } from '#text/plan-steps'
 
 const DESCRIPTION = `Validates a fault plan and prints it as a timeline. With --random, generates a
 plan that you can edit and share: \`sim --chaos FILE\` plays it, and the
@@ -87,7 +87,7 @@ function exampleValueOf(name: string, field: FaultField): Json {
 /** Describes a fault with its default parameters. */
 function exampleOf(type: string, { fields }: Fault): string {
   const params = Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, exampleValueOf(name, field)]))
-  return describeStep({ do: 'fault', atMs: 0, type, params, durationMs: null })
+  return describeFault(type, params)
 }
 
 /** Returns the output of `plan --faults`: every fault type with its effect, parameters and limits. */
@@ -110,7 +110,9 @@ export function formatFaultCatalogue(): string[] {
   ])
   return [
     'A step of a plan names its fault in type, has these parameters in params, and lasts durationMs. Nodes are named A, B, C and so on, or by selectors:',
-    ...indented(formatTable(Object.entries(texts.targets))),
+    ...indented(
+      formatTable([...Object.entries(texts.targets), ['ID.FIELD', 'the nodes in that field of another step']]),
+    ),
     ...entries,
   ]
 }
@@ -162,7 +164,7 @@ function formatTimeline({ title, missionId, seed, steps }: FaultPlan): string[] 
       formatClock(step.atMs),
       stepId(step, index),
       formatStepDuration(step),
-      describeStep(step) + (step.when !== undefined ? ` Waits: ${describeCondition(step.when)}.` : ''),
+      describeStep(step, steps, missions[missionId ?? ''] ?? null),
     ])
   return [
     `${title} (${missionId ?? 'any mission'}), ${formatCount(steps.length, 'step')}, ${seed === null ? 'a new seed in each round' : `seed ${seed}`}`,
@@ -172,41 +174,3 @@ function formatTimeline({ title, missionId, seed, steps }: FaultPlan): string[] 
 
 const formatStepDuration = (step: PlanStep): string =>
   step.do === 'halt' ? '-' : step.durationMs === null ? 'until healed' : `${formatSeconds(step.durationMs)} s`
-
-// Describes a fault plan before it runs, when targets such as the leader or a random node are not yet resolved.
-
-const labelSelectors = (value: Json): Json =>
-  Array.isArray(value)
-    ? (value as readonly Json[]).map(labelSelectors)
-    : isNodeSelector(value)
-      ? texts.targets[value]
-      : value
-
-/** Describes a step, using the sentence that its fault type defines. */
-function describeStep(step: PlanStep): string {
-  if (step.do === 'halt') return 'All faults end.'
-  const params = Object.entries(step.params).map(([name, value]) => [name, labelSelectors(value)] as const)
-  return capitalize(describeFault(step.type, Object.fromEntries(params)))
-}
-
-/** Describes the condition that a step waits for, e.g. `when somebody has led for 10 s`. */
-function describeCondition(when: PlanCondition): string {
-  switch (when.kind) {
-    case 'leader':
-      return when.forMs === 0
-        ? 'when there is a leader'
-        : `when there has been a leader for ${formatSeconds(when.forMs)} s`
-    case 'no-leader':
-      return when.forMs === 0
-        ? 'when there is no leader'
-        : `when there has been no leader for ${formatSeconds(when.forMs)} s`
-    case 'holder-at-work':
-      return 'when the lock holder is working'
-    case 'after':
-      return when.ms === 0 ? `when ${when.fault} is over` : `${formatSeconds(when.ms)} s after the end of ${when.fault}`
-    case 'reached':
-      return `when ${when.milestone} is reached`
-    case 'violation':
-      return when.invariant === null ? 'when an invariant is violated' : `when ${when.invariant} is violated`
-  }
-}

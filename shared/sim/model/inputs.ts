@@ -53,9 +53,11 @@ export type Input =
   | { kind: 'luck'; atMs: SimMs; seed: Seed }
   /**
    * Marks the start of a fault plan. Its steps follow as separate inputs, whose ids begin with `id`. If `instead` is
-   * set, it replaces all running fault plans.
+   * set, it replaces all running fault plans. Only versions up to 3.0 recorded it.
    */
   | { kind: 'plan'; atMs: SimMs; id: string; steps: readonly PlanStep[]; seed: Seed | null; instead?: true }
+  /** Removes the fault with this id from its plan, before it starts. */
+  | { kind: 'cancel-fault'; atMs: SimMs; id: string }
   | { kind: 'bookmark'; atMs: SimMs; text: string }
   /** An answer to question number `n`. A later answer replaces an earlier one. */
   | {

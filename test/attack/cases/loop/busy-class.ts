@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { PLAN_STEPS_MAX } from '#shared/chaos/plan-schema.ts'
+import { PLAN_STEPS_MAX } from '#shared/chaos/plan.ts'
 import { CLUSTER_SIZE_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { createTestClass, expectOk, joinAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
