@@ -6,6 +6,8 @@ import type { NodeId } from '../sim/model/types.ts'
 export interface LockHolder {
   node: NodeId
   isInCriticalSection: boolean
+  /** True between its check of the lease and the sending of its write. */
+  hasCheckedLease: boolean
 }
 
 /** A tracker of a cluster's leaders and lock holder. */
@@ -34,7 +36,12 @@ export function watchLeaders({ faults: { leaderTracker, lockTracker } }: Pick<Mi
     current: () => leaderTracker?.leaders(leaderState) ?? [],
     holder() {
       const node = lockTracker?.holder(lockState) ?? null
-      return node === null ? null : { node, isInCriticalSection: lockTracker?.isInCriticalSection(lockState) === true }
+      if (lockTracker === undefined || node === null) return null
+      return {
+        node,
+        isInCriticalSection: lockTracker.isInCriticalSection(lockState),
+        hasCheckedLease: lockTracker.hasCheckedLease(lockState),
+      }
     },
   }
 }

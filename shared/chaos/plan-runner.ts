@@ -313,6 +313,8 @@ export class RunningPlan {
         return hasElapsed(this.#leaderlessSinceMs, when.forMs)
       case 'holder-at-work':
         return holder?.isInCriticalSection === true
+      case 'lease-checked':
+        return holder?.hasCheckedLease === true
       case 'after':
         return hasElapsed(this.#ended.get(this.#qualifyId(when.fault)), when.ms)
       case 'reached':

@@ -68,11 +68,12 @@ const when = z.discriminatedUnion(
     z.strictObject({ kind: z.literal('leader'), forMs: ms }),
     z.strictObject({ kind: z.literal('no-leader'), forMs: ms }),
     z.strictObject({ kind: z.literal('holder-at-work') }),
+    z.strictObject({ kind: z.literal('lease-checked') }),
     z.strictObject({ kind: z.literal('after'), fault: stepName, ms }),
     z.strictObject({ kind: z.literal('violation'), invariant: nameSchema({ code: 'invariant-or-null' }).nullable() }),
     z.strictObject({ kind: z.literal('reached'), milestone: stepName }),
   ],
-  unionError('leader', 'no-leader', 'holder-at-work', 'after', 'violation', 'reached'),
+  unionError('leader', 'no-leader', 'holder-at-work', 'lease-checked', 'after', 'violation', 'reached'),
 )
 
 const step = z.discriminatedUnion(

@@ -303,6 +303,7 @@ function validateCondition(
     case 'no-leader':
       return null
     case 'holder-at-work':
+    case 'lease-checked':
       return mission === undefined || mission.faults.lockTracker !== undefined
         ? null
         : mustBeError([...path, 'kind'], { code: 'no-lock' }, when.kind)

@@ -12,7 +12,7 @@ export const hbase2312 = defineOutage({
     {
       do: 'fault',
       atMs: 10_000,
-      when: { kind: 'holder-at-work' },
+      when: { kind: 'lease-checked' },
       type: 'pause',
       params: { nodes: ['holder'] },
       durationMs: 45_000,

@@ -29,6 +29,7 @@ import { workload } from './workload.ts'
 interface LockTrackerState {
   holder: NodeId | null
   isWorking: boolean
+  hasCheckedLease: boolean
   /** The number of holders that have been paused while they were working. */
   pauseCount: number
   acceptedWriteCount: number
@@ -51,6 +52,7 @@ const lockTracker: LockTracker = {
   init: (): LockTrackerState => ({
     holder: null,
     isWorking: false,
+    hasCheckedLease: false,
     pauseCount: 0,
     acceptedWriteCount: 0,
     isRecovering: false,
@@ -63,15 +65,21 @@ const lockTracker: LockTracker = {
     if (fact.kind === 'seat-changed') delete state.students[fact.node]
     if (fact.kind === 'paused') state.everPaused[fact.node] = true
     if (fact.kind === 'paused' && fact.node === state.holder && state.isWorking) state.pauseCount++
-    if ((fact.kind === 'paused' || fact.kind === 'crashed') && fact.node === state.holder) state.isWorking = false
+    if ((fact.kind === 'paused' || fact.kind === 'crashed') && fact.node === state.holder) {
+      state.isWorking = false
+      state.hasCheckedLease = false
+    }
     if (fact.kind !== 'acted') return
     const { node, rule, action } = fact
     if (action.kind === 'begin-batch' && rule === null) state.students[node] = true
     if (action.kind === 'accept-write') state.acceptedWriteCount++
     if (action.kind === 'accept-grant') state.holder = node
-    if (node === state.holder) state.isWorking = action.kind === (state.pauseCount === 1 ? 'write' : 'begin-batch')
+    if (node !== state.holder) return
+    state.hasCheckedLease = action.kind === 'write'
+    state.isWorking = state.pauseCount === 1 ? state.hasCheckedLease : action.kind === 'begin-batch'
   },
   holder: ({ holder }: LockTrackerState) => holder,
+  hasCheckedLease: ({ hasCheckedLease }: LockTrackerState) => hasCheckedLease,
   isInCriticalSection({ holder, isWorking, isRecovering, acceptedWriteCount, students, everPaused }: LockTrackerState) {
     const neverPaused = Object.keys(students).filter(node => everPaused[node] === undefined)
     const targets = neverPaused.length > 0 ? neverPaused : Object.keys(students)

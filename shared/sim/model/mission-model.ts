@@ -225,6 +225,8 @@ export interface LockTracker {
   holder(state: object): NodeId | null
   /** Returns whether the holder is between its read and its write, where a fault is most instructive. */
   isInCriticalSection(state: object): boolean
+  /** Returns whether the holder has checked its lease, and has yet to send its write. */
+  hasCheckedLease(state: object): boolean
 }
 
 /** The faults that a mission allows, and how fault plans find their targets. */

@@ -40,6 +40,8 @@ export type PlanCondition =
   | { kind: 'no-leader'; forMs: number }
   /** The lock holder has read but not yet written. */
   | { kind: 'holder-at-work' }
+  /** The lock holder has checked its lease, and has yet to send its write. */
+  | { kind: 'lease-checked' }
   /** `ms` have passed since the fault of another step ended. */
   | { kind: 'after'; fault: string; ms: number }
   /** The given invariant was violated, or any invariant if `invariant` is null. */

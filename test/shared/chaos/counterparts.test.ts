@@ -17,7 +17,7 @@ const partitioned = (side: string): Changes => ({
   faults: [{ type: 'partition', params: { side: [...side] }, phase: 0 }],
 })
 const crashed = (type: string, node: string): Changes => ({ faults: [{ type, params: { nodes: [node] }, phase: 0 }] })
-const holding = (node: string): Changes => ({ holder: { node, isInCriticalSection: true } })
+const holding = (node: string): Changes => ({ holder: { node, isInCriticalSection: true, hasCheckedLease: false } })
 const leaderInMinority = { ...partitioned('AB'), leaders: ['A'] }
 const leaderInMajority = { ...partitioned('AB'), leaders: ['D'] }
 

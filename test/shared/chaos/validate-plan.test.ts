@@ -361,7 +361,7 @@ describe('plan errors name the offending path', () => {
     [
       'an unknown condition',
       condition({ kind: 'friday' }),
-      'steps[1].when.kind must be one of leader, no-leader, holder-at-work, after, violation, reached, not "friday".',
+      'steps[1].when.kind must be one of leader, no-leader, holder-at-work, lease-checked, after, violation, reached, not "friday".',
     ],
     ['a condition that is none', condition('leader'), 'steps[1].when must be an object, not "leader".'],
     [

@@ -119,6 +119,7 @@ export function describeCondition(when: PlanCondition): string {
     case 'no-leader':
       return waits.noLeader({ ms: when.forMs })
     case 'holder-at-work':
+    case 'lease-checked':
       return waits.holderAtWork
     case 'after':
       return waits.after({ ms: when.ms, fault: when.fault })
