@@ -74,6 +74,7 @@ export const mistakeKinds = {
     'slow-or-dead',
     'election/needlessElection',
     'replicated-log/earlyElection',
+    'replicated-log/earlyPreVote',
     'replicated-log/disruptiveElection',
   ),
   needlessStepDown: kind('lease', 'election/needlessStepDown'),

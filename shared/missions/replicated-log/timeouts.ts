@@ -52,7 +52,8 @@ function jitterPercentOf(self: Self): number {
 
 /** Returns the election timeout of the current term, including its jitter. */
 export function electionTimeoutMs(self: Self): number {
-  if (self.disk.term > 0)
+  // A PreVote leaves the term at 0, and the first timeout is too short to wait for the replies.
+  if (self.disk.term > 0 || self.memory.preVotes !== undefined)
     return Math.round((timeoutMinMs(self) * (100 + jitterPercentOf(self))) / 100) + allowanceMs(self)
   const { hasHeadStart } = self.memory
   if (hasHeadStart) return HEAD_START_TIMEOUT_MS

@@ -2,8 +2,10 @@
 // only B's election timeout is short enough to expire.
 
 import { texts as t } from '#text/puzzles/replicated-log'
+import { isPreVoteReply } from '../../missions/replicated-log/extensions.ts'
 import type { Command, Entry, Operation, ReplicatedLogTypes, Self } from '../../missions/replicated-log/state.ts'
 import { electionDueAtMs, electionTimeoutMs } from '../../missions/replicated-log/timeouts.ts'
+import { fail } from '../../sim/model/assert.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { Evidence } from '../evidence.ts'
@@ -105,6 +107,7 @@ export function createLabels({ showsTerms }: { showsTerms: boolean }): PuzzleLab
     message(body) {
       if (body.kind === 'vote') return body.granted ? t.labels.yes : t.labels.no
       if (body.kind === 'append-rejected') return t.labels.no
+      if (body.kind === 'pre-vote' || isPreVoteReply(body)) return fail('no puzzle uses PreVote')
       if (body.kind !== 'append-entries') return t.labels.messages[body.kind]
       if (body.commands.length === 0) return t.labels.heartbeat
       return withTerm(body.commands.map(formatCommand).join(', '), body.entriesTerm)

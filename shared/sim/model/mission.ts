@@ -72,6 +72,8 @@ export type HiddenField = `${'disk' | 'memory' | 'message' | 'action' | 'operati
 /** A cluster-wide parameter with its text in one language. */
 export interface ClusterParameter extends ParameterModel {
   label: string
+  /** Only a switch has one: a sentence on what it does while it is on. A switch is 1, or by default 0. */
+  switchHint?: string
 }
 
 /** The text for each of a mission's refusal codes. A mission cannot reuse a code of `ActionRefusal`. */

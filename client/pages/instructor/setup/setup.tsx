@@ -18,11 +18,11 @@ import { lessonInLobby, setLessonFaults, switchToSingleRound } from '../lobby/ac
 import { faultSourceOf, missionStepsOf, updateSetup, selectStage } from './round-setup.ts'
 import type { FaultSource, RoundSetup } from './round-setup.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
+import { ParameterFields } from '../../../components/parameter-fields.tsx'
 import { PositionField } from '../../../components/position/position-field.tsx'
 import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { texts as stageTexts } from '#text/stages'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import { ROUND_STAGES } from '#shared/sim/model/types.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { findTopic, missionTopics } from '#shared/lesson/topics.ts'
@@ -58,7 +58,14 @@ export function SetupForm({ session, lobby }: SessionProps) {
       options={sizes.map(value => ({ value, label: String(value) }))}
     />
   )
-  const parameters = mission !== null && <ClusterParameters session={session} lobby={lobby} mission={mission} />
+  const parameters = mission !== null && (
+    <ParameterFields
+      mission={mission}
+      nodes={nodeCountOf(mission, lobby.clusterSize)}
+      chosen={lobby.chosen}
+      onChange={chosen => update({ chosen })}
+    />
+  )
   if (session.runningPlan.value !== null)
     return (
       <div class="setup">
@@ -210,36 +217,6 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
     case 'file':
       return t.ofFile({ faults: faultsText, plan: title })
   }
-}
-
-/** Edits the cluster-wide numeric parameters of the next round, if its mission has any. */
-function ClusterParameters({ session, lobby, mission }: SessionProps & { mission: Mission }) {
-  const { chosen } = lobby
-  const nodeCount = nodeCountOf(mission, lobby.clusterSize)
-  const choose = (name: string, value: number, defaultValue: number): void => {
-    const { [name]: _before, ...rest } = chosen
-    updateSetup({ session, lobby }, { chosen: value === defaultValue ? rest : { ...rest, [name]: value } })
-  }
-  const parameters = Object.entries(mission.setup.parameters ?? {})
-  if (parameters.length === 0) return null
-  return (
-    <details class="setup-numbers">
-      <summary>{t.numbers}</summary>
-      <div class="setup-choices">
-        {parameters.map(([name, choice]) => (
-          <SelectField
-            key={name}
-            label={choice.label}
-            labelClass="setup-field"
-            value={chosen[name] ?? choice.defaultValue(nodeCount)}
-            options={Array.from({ length: choice.max(nodeCount) - choice.min + 1 }, (_, offset) => choice.min + offset)}
-            nameOf={String}
-            onChange={value => choose(name, value, choice.defaultValue(nodeCount))}
-          />
-        ))}
-      </div>
-    </details>
-  )
 }
 
 /** Selects the stage of a single round. A lesson sets the stage of each of its rounds. */

@@ -10,6 +10,7 @@ import { aboutRequest, aboutTimer, actionOption, awaitMajority, waitOption } fro
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import type { ActionButtons } from '../../kit/view.ts'
+import { hasLostQuorum, hasWonPreVote, preVoters, usesPreVote } from '../extensions.ts'
 import { lastNewIndex } from '../log.ts'
 import {
   appliedResult,
@@ -177,8 +178,13 @@ function electionSituation(self: Self, t: CardText): LogSituation[] {
       ...aboutTimer('election', dueMs, sinceMs),
       facts: `${state} ${t.timer(electionTimerSeconds(self))}`,
       subject: silence,
-      rule: t.electionRule,
-      options: [actionOption(t.startElection, { kind: 'start-election' }), waitOption(t.wait)],
+      rule: usesPreVote(self) ? t.preVoteRule : t.electionRule,
+      options: [
+        usesPreVote(self)
+          ? actionOption(t.requestPreVotes, { kind: 'request-pre-votes' })
+          : actionOption(t.startElection, { kind: 'start-election' }),
+        waitOption(t.wait),
+      ],
     },
   ]
 }
@@ -224,7 +230,7 @@ function missingAcks(self: Self, index: number): MissingAnswers {
 /** Says what the node waits for in its role. */
 export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
   const { term, log, votedFor } = self.disk
-  const { leader, commitIndex, lastRejection, votes } = self.memory
+  const { leader, commitIndex, lastRejection, votes, preVotes } = self.memory
   const index = commitIndex + 1
   if (isLeader(self))
     return commitIndex < log.length
@@ -235,6 +241,11 @@ export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
     const voters = answered.filter(node => votes[node])
     const facts = t.candidate.facts({ term, votes: voters.length })
     return { ...t.candidate, facts, awaits: awaitMajority(self, voters, answered) }
+  }
+  if (preVotes !== undefined) {
+    const voters = preVoters(self)
+    const facts = t.preVote.facts({ votes: voters.length, needed: majority(self) })
+    return { ...t.preVote, facts, awaits: awaitMajority(self, voters, Object.keys(preVotes)) }
   }
   const note = t.followerNote
   if (leader === null)
@@ -269,8 +280,12 @@ export const createButtons = (t: ButtonsText): ActionButtons<ReplicatedLogTypes>
   'deny-vote': { label: t.deny },
   'start-election': {
     label: t.startElection,
-    isOffered: self => !isLeader(self),
+    isOffered: self => (usesPreVote(self) ? hasWonPreVote(self) : !isLeader(self)),
   },
+  'request-pre-votes': { label: t.requestPreVotes, isOffered: self => usesPreVote(self) && !isLeader(self) },
+  'grant-pre-vote': { label: t.grant },
+  'deny-pre-vote': { label: t.deny },
+  'step-down': { label: t.stepDown, isOffered: hasLostQuorum },
   'resend-request-vote': {
     label: t.requestAgain,
     isOffered: isCandidate,

@@ -46,6 +46,12 @@ function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): st
       return t.requestVote({ node: from, term: body.term })
     case 'vote':
       return body.granted ? t.voteGranted({ node: from }) : t.voteDenied({ node: from })
+    case 'pre-vote':
+      return t.preVote({ node: from, term: body.term + 1 })
+    case 'pre-vote-granted':
+      return t.preVoteGranted({ node: from })
+    case 'pre-vote-denied':
+      return t.preVoteDenied({ node: from })
     case 'append-entries':
       return body.commands.length === 0
         ? t.heartbeat({ node: from })
@@ -87,6 +93,7 @@ const actionArguments = (action: ActionInFact) =>
 /** Returns a message's fields as its text names them. */
 function messageArguments(message: Message, t: ViewText) {
   if (message.kind === 'request-vote') return { ...message, log: t.log(message.lastLog) }
+  if (message.kind === 'pre-vote') return { ...message, nextTerm: message.term + 1, log: t.log(message.lastLog) }
   if (message.kind !== 'append-entries') return message
   const prevLogIndex = message.prevLog.index
   return { ...message, prevLogIndex, ...entriesAfter(prevLogIndex, message.commands.length) }

@@ -14,6 +14,7 @@ import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import { describeLeaders, describeOldTerm, leadersIn, undisputedLeader } from '../../kit/raft-truth.ts'
 import type { TruthText } from '../../kit/raft-truth.ts'
+import { usesPreVote } from '../extensions.ts'
 import {
   entryIdAt,
   findConflict,
@@ -217,12 +218,13 @@ function reviewOther(decision: Decision, t: Text): Review {
       truth: hasWonElection(self) ? undefined : t.raft.fewVotes({ count: voteCount(self), total: truth.nodes.length }),
       advice: hasWonElection(self) ? 'lead' : 'await-votes',
     }
-  if (!isLeader(self) && (kind === 'start-election' || (kind === 'nothing' && isElectionTimer))) {
-    const isDue = self.clockMs >= electionDueAtMs(self) || (kind === 'start-election' && decision.mistake === null)
+  const stepOnTimeout = usesPreVote(self) ? 'request-pre-votes' : 'start-election'
+  if (!isLeader(self) && (kind === stepOnTimeout || (kind === 'nothing' && isElectionTimer))) {
+    const isDue = self.clockMs >= electionDueAtMs(self) || (kind === stepOnTimeout && decision.mistake === null)
     return {
       saw: t.saw.timer(electionTimerSeconds(self)),
       isTruthMisleading: isDue ? undisputedLeader(truth) !== undefined : leadersIn(truth).length === 0,
-      advice: isDue ? 'start-election' : 'await-timeout',
+      advice: isDue ? stepOnTimeout : 'await-timeout',
     }
   }
   return {
