@@ -13,7 +13,8 @@ export interface DialogProps {
   /** Accessible name of the close button. */
   closeLabel?: string
   onClose: () => void
-  children: ComponentChildren
+  /** A function receives what closes the dialog and restores the focus, for content that ends with a choice. */
+  children: ComponentChildren | ((close: () => void) => ComponentChildren)
 }
 
 /** A modal dialog. It traps the focus, closes on Escape or a click outside, and then restores the focus. */
@@ -52,7 +53,7 @@ export function Dialog({ name, title, closeLabel = texts.close, onClose, childre
             <Icon name="cross" />
           </button>
         </header>
-        <ErrorBoundary>{children}</ErrorBoundary>
+        <ErrorBoundary>{typeof children === 'function' ? children(close) : children}</ErrorBoundary>
       </div>
     </dialog>
   )

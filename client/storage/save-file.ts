@@ -7,3 +7,12 @@ export function saveFile(name: string, parts: readonly (string | Blob)[], type: 
   // Give the browser time to start the download before revoking the URL.
   setTimeout(() => URL.revokeObjectURL(link.href), 1_000)
 }
+
+/** Returns a download name, e.g. `thursday-group-round-1.plan.json`. */
+export function planFileName(title: string, kind: 'plan' | 'lesson' = 'plan'): string {
+  const slug = title
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
+    .replaceAll(/^-|-$/g, '')
+  return `${slug === '' ? 'netsplit' : slug}.${kind}.json`
+}

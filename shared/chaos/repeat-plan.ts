@@ -33,16 +33,23 @@ export function repeatPerLap(durationMs: SimMs, stepsOf: (lap: number) => readon
 export const randomStepsForLap = (mission: MissionModel, seed: Seed, nodes: number): PlanStep[] =>
   randomStepsForRound(mission, seed, nodes, LAP_MS)
 
+type SeededSteps = { readonly seed: Seed | null; readonly steps: readonly PlanStep[] }
+
+/** Returns whether a plan equals the random plan for its seed. */
+export const isRandomPlan = ({ seed, steps }: SeededSteps, mission: MissionModel, nodes: number): boolean =>
+  seed !== null && sameJson(steps, randomStepsForLap(mission, seed, nodes))
+
 /**
- * Returns the steps of a user's chosen plan for a round of this length. If the plan equals the random plan for its
- * seed, it continues with new random faults in each lap. Any other plan runs once, as written.
+ * Returns the steps of a user's chosen plan for a round of this length. A random plan continues with new random faults
+ * in each lap. Any other plan runs once, as written.
  */
 export function expandChosenPlan(
-  { seed, steps }: { readonly seed: Seed | null; readonly steps: readonly PlanStep[] },
+  plan: SeededSteps,
   mission: MissionModel,
   nodes: number,
   durationMs: SimMs,
 ): readonly PlanStep[] {
-  if (seed === null || !sameJson(steps, randomStepsForLap(mission, seed, nodes))) return steps
+  const { seed, steps } = plan
+  if (seed === null || !isRandomPlan(plan, mission, nodes)) return steps
   return repeatPerLap(durationMs, lap => randomStepsForLap(mission, seed + lap, nodes))
 }

@@ -157,6 +157,7 @@ export function startRound(
     durationMs: minutesToSimulatedMs(mission, level, roundMinutesOf(record.setup)),
     chaos,
     ...(record.plan === undefined ? {} : { plan: record.plan }),
+    ...(record.outage === undefined ? {} : { outage: record.outage }),
     clusters: record.clusters.map(({ name, seats }, index) => {
       const { recordingId, seed } = clusters[index] as { recordingId: string; seed: Seed }
       const turn = turns?.seats[index]

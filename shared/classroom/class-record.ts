@@ -34,6 +34,8 @@ export interface ClassRecord {
   setup: RoundSetup
   /** The fault plan for the next rounds. Defaults to the mission's own. */
   plan?: FaultPlan
+  /** The id of the outage whose plan that is. Set both with `chooseFaults`. */
+  outage?: string
   /** Empty until the first briefing forms the clusters. */
   clusters: readonly SeatedCluster[]
   /** The current or most recent round. */
@@ -237,6 +239,7 @@ export interface RoundRecord {
   chosenStory?: number
   chaos: boolean
   plan?: FaultPlan
+  outage?: string
   clusters: readonly RoundCluster[]
 }
 

@@ -48,6 +48,7 @@ export function endLesson(missions: MissionsById, record: ClassRecord): ClassRec
   const {
     session,
     plan,
+    outage,
     shown: _slide,
     isProjectorBlank: _blank,
     puzzleWins: _wins,
@@ -61,7 +62,7 @@ export function endLesson(missions: MissionsById, record: ClassRecord): ClassRec
     ...rest,
     lessons,
     ...(suggestedHomework && { suggestedHomework }),
-    ...(session === undefined && plan && { plan }),
+    ...(session === undefined && plan && { plan, ...(outage && { outage }) }),
   }
   if (record.phase === 'round' || record.phase === 'closed') return ended
   // The next lesson has other clusters, so it must not be compared with these results and streaks.
