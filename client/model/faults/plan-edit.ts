@@ -124,15 +124,6 @@ export function buildPlanFromRound(
   }
 }
 
-/** Returns a download name, e.g. `thursday-group-round-1.plan.json`. */
-export function planFileName(title: string, kind: 'plan' | 'lesson' = 'plan'): string {
-  const slug = title
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
-    .replaceAll(/^-|-$/g, '')
-  return `${slug === '' ? 'netsplit' : slug}.${kind}.json`
-}
-
 /** How far an arrow key moves a step. */
 const MOVE_MS = 1_000
 /** How far an arrow key moves a step while Shift is held. */

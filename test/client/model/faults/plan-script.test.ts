@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
-import { planFileName, buildPlanFromRound, pendingSteps } from '#client/model/faults/plan-edit.ts'
+import { planFileName } from '#client/storage/save-file.ts'
+import { buildPlanFromRound, pendingSteps } from '#client/model/faults/plan-edit.ts'
 import { labelledFaults } from '#shared/describe/faults.ts'
 import { faultGroupOf } from '#client/model/faults/form.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
