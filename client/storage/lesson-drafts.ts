@@ -2,6 +2,7 @@
 
 import { signal } from '@preact/signals'
 import type { Cue, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { embedFaults } from '#shared/lesson/plans/upgrade.ts'
 import { upgradeLessonDraft } from '#shared/sim/model/stored-names.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { tryOr, watchStorage, writeItem } from './safe-storage.ts'
@@ -21,11 +22,14 @@ export interface LessonDraft {
 
 const STORAGE_KEY = 'netsplit-lesson-drafts'
 
+function upgrade(stored: unknown): LessonDraft {
+  // The cast is safe because only this module writes the entry.
+  const { base, plan, selected } = upgradeLessonDraft(stored) as LessonDraft
+  return { base: embedFaults(base), plan: embedFaults(plan), selected }
+}
+
 const load = (fallback: readonly LessonDraft[]): readonly LessonDraft[] =>
-  tryOr<readonly LessonDraft[]>(
-    () => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]').map(upgradeLessonDraft),
-    fallback,
-  )
+  tryOr<readonly LessonDraft[]>(() => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]').map(upgrade), fallback)
 
 /** The entry as this tab last read it. */
 let lastRead = load([])

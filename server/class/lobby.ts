@@ -30,7 +30,7 @@ import type { Roles } from '#shared/sim/model/types.ts'
 import { nextSoloRoleSeat } from '#shared/classroom/seatings.ts'
 import { nodeIds, nodeCountOf } from '#shared/sim/create-world.ts'
 import { slideWithoutNotes } from '#shared/lesson/markup/notes.ts'
-import { lacksMission } from '#shared/lesson/topics.ts'
+import { currentFaultsOf, shortLessonTopicOf } from '#shared/lesson/plans/rounds.ts'
 import type { ClassContext } from './context.ts'
 import type { RoundLoader } from './resources/round-loader.ts'
 
@@ -46,7 +46,6 @@ export function lobbyFields({
   connectedIds,
   roundLoader: { loadState, simVersions },
 }: Dependencies) {
-  const topicId = record.session?.plan.mission.missionId ?? ''
   const paused = record.phase === 'round' && (round === null ? loadState !== '' : !round.running)
   return {
     title: record.title,
@@ -63,14 +62,14 @@ export function lobbyFields({
     isBetweenLessons: isBetweenLessons(record),
     isProjectorBlank: record.isProjectorBlank === true,
     missionId: record.setup.missionId,
-    shortLessonTopic: lacksMission(topicId) ? topicId : '',
+    shortLessonTopic: (record.session && shortLessonTopicOf(record.session.plan)) ?? '',
     stage: record.setup.stage ?? '',
     level: record.setup.level,
     clusterSize: record.setup.clusterSize,
     minutes: roundMinutesOf(record.setup),
     position: record.setup.position ?? '',
     // A plan that the instructor chooses for a single round stays hidden.
-    lacksMissionFaults: (record.session?.plan.mission.faults ?? 'mission') !== 'mission',
+    lacksMissionFaults: record.session !== undefined && currentFaultsOf(record.session) !== 'mission',
     paused,
     loadState,
     recordedSimVersion: simVersions?.recorded ?? 0,

@@ -1,5 +1,6 @@
 // Connects pages to the demo class through message ports. It does for them what `ClassRoom` does for WebSockets.
 
+import { missionIdsOf } from '#shared/lesson/plans/rounds.ts'
 import { missions, loadMission } from '#platform'
 import type { PortMessageToClient, PortMessageToServer } from '#shared/wire/demo.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
@@ -30,12 +31,13 @@ interface Frame {
 
 const post = ({ port }: Frame, message: PortMessageToClient): void => port.postMessage(message)
 
-/** Loads the mission that a message chooses, if any. A visitor who leaves the tour may play any of them. */
+/** Loads the missions that a message chooses. A visitor who leaves the tour may play any of them. */
 async function loadChosenMission(message: BrowserMessage): Promise<void> {
   if (message.type !== 'command') return
   const { command } = message.body
   if (command.kind === 'set-up') await loadMission(command.missionId)
-  if (command.kind === 'session' && command.plan !== null) await loadMission(command.plan.mission.missionId)
+  const lesson = command.kind === 'session' || command.kind === 'session-edit' ? command.plan : null
+  if (lesson !== null) await Promise.all(missionIdsOf(lesson).map(id => loadMission(id)))
 }
 
 export class Views {

@@ -9,7 +9,6 @@ import { exercisesDue } from '#shared/classroom/exercises.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
 import { previousResults } from '#shared/classroom/round-results.ts'
 import { countWinners } from '#shared/lesson/plans/puzzle-step.ts'
-import { lacksMission } from '#shared/lesson/topics.ts'
 import { slideWithoutNotes } from '#shared/lesson/markup/notes.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassSession } from '../class/class-session.ts'
@@ -70,7 +69,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     ...(isPractice ? { isPractice } : {}),
     ...(isUncounted ? { isUncounted } : {}),
     ...(isTrialRound(record, roundNumber) && { isTrial: true }),
-    ...(lacksMission(record.session?.plan.mission.missionId ?? '') && { isShortLesson: true }),
+    ...(lobby.shortLessonTopic !== '' && { isShortLesson: true }),
     mission,
     ...(position === undefined ? {} : { position }),
     ...(lobby.lacksMissionFaults && { lacksMissionFaults: true }),

@@ -1,4 +1,5 @@
 import { dropUnknownParameters, replaceUnplayableSetup } from '#shared/classroom/class-phases.ts'
+import { embedFaults } from '#shared/lesson/plans/upgrade.ts'
 import { upgradeResultSlides } from '#shared/sim/model/stored-names.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -60,6 +61,7 @@ export async function restoreClass(
     // The cast is safe because this program stored the body, which carries its own version.
     const stored = upgradeResultSlides(row.body) as ClassRecord
     const record = { ...dropUnknownParameters(missions, replaceUnplayableSetup(missions, stored)) }
+    record.session &&= { ...record.session, plan: embedFaults(record.session.plan) }
     // An earlier version did not store the time of the last command.
     record.commandedAtMs ??=
       record.session?.sinceMs ?? (await store.readRetention(classId))?.usedAtMs ?? row.createdAtMs

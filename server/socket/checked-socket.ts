@@ -24,9 +24,10 @@ const PAYLOAD_BYTES: { readonly [first: number]: number } = {
 const UNDEFINED = 0x00
 const RECORD = 0x72
 /**
- * Maximum number of values in a message. A fault plan has the most: fewer than one per four of its 7,000 characters.
+ * Maximum number of values in a message. A lesson has the most: `LESSON_VALUES_MAX`, and one of version 3.0 gains some
+ * with the faults of its rounds.
  */
-const VALUES_MAX = 2_048
+const VALUES_MAX = 2_304
 /** Maximum number of values in a simple message. It bounds the depth to which a decoder recurses. */
 const SIMPLE_VALUES_MAX = 128
 

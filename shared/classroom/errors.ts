@@ -154,7 +154,7 @@ export type ServerError =
   | { code: 'step-not-found' }
   | { code: 'too-many-lessons'; max: number }
   | { code: 'content-not-found' }
-  | { code: 'mission-has-no-leader' }
+  | { code: 'step-not-playable'; step: number; setting: UnplayableSetting }
   // Puzzles
   | { code: 'puzzle-closed' }
   | { code: 'too-many-moves' }
@@ -238,3 +238,6 @@ type ServerNotice =
   | { code: 'work-not-deleted' }
 
 export type ServerReason = ServerError | ServerNotice
+
+/** The part of a lesson's round that its mission may refuse. */
+export type UnplayableSetting = 'position' | 'nodes' | 'parameters' | 'faults'

@@ -29,6 +29,7 @@ export interface RoundSummary {
 }
 
 export interface LessonSummary extends Pick<LessonPlan, 'ready' | 'title'> {
+  /** The lesson's first topic. The summaries of its rounds name any others. */
   missionId: string
   /** Unix ms. */
   beganMs: number

@@ -4,7 +4,6 @@ import { z } from 'zod'
 import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
 import {
   CUES_MAX,
-  LESSON_FAULTS,
   LESSON_FORMAT,
   MOMENT_FRAGMENT_LENGTH_MAX,
   STEP_KINDS,
@@ -130,7 +129,6 @@ export const lessonPlanSchema = z.strictObject({
   mission: z.strictObject({
     missionId: id,
     level: z.enum(LEVELS).exactOptional(),
-    faults: z.enum(LESSON_FAULTS),
   }),
   steps: z.array(step).min(1).max(STEPS_MAX),
 }) satisfies z.ZodType<LessonPlan>

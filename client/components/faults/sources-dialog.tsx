@@ -12,7 +12,7 @@ import { outages } from '#shared/outages/index.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { texts as commonTexts } from '#text/common'
 import { texts } from '#text/fault-list'
-import { createRandomPlan, describeMisfit } from '../../model/faults/chosen-faults.ts'
+import { createRandomPlan, describeMisfit, nameOfChoice } from '../../model/faults/chosen-faults.ts'
 import { readPlanFile } from '../../model/faults/plan-file.ts'
 import type { LoadedPlan } from '../../model/faults/plan-file.ts'
 import { fetchStoredFaults } from '../../model/faults/stored-faults.ts'
@@ -75,7 +75,7 @@ function Sources(props: SourcesProps) {
           <Entry
             key={index}
             name={name}
-            note={plan.title}
+            note={nameOfChoice({ plan })}
             refusal={refusalOf(plan)}
             onChoose={() => tryPlan({ plan, error: null })}
           />

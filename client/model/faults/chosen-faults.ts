@@ -27,9 +27,13 @@ export interface FaultsRound extends PlannedRound {
 
 export type Timing = Pick<PlannedFault, 'atMs' | 'durationMs'>
 
+/** Returns the name of a plan that comes with lessons, whose title is an id. Undefined for any other plan. */
+const readyPlanName = ({ title }: FaultPlan): string | undefined =>
+  Object.entries(texts.readyPlans).find(([id]) => id === title)?.[1]
+
 export function nameOfChoice(choice: FaultChoice): string {
   if (typeof choice === 'string') return texts.sources[choice].name
-  return 'outage' in choice ? describeOutage(choice.outage).title : choice.plan.title
+  return 'outage' in choice ? describeOutage(choice.outage).title : (readyPlanName(choice.plan) ?? choice.plan.title)
 }
 
 /** Returns a new random plan within the mission's limits. */
@@ -53,7 +57,9 @@ export function editablePlanOf(choice: FaultChoice, round: FaultsRound): FaultPl
     const steps = expandChosenPlan(plan, mission, nodes, durationMs).filter(({ atMs }) => atMs < durationMs)
     return { ...own, seed: plan.seed, steps }
   }
-  return typeof choice === 'object' && 'plan' in choice ? plan : { ...plan, ...own }
+  return typeof choice === 'object' && 'plan' in choice && readyPlanName(plan) === undefined
+    ? plan
+    : { ...plan, ...own }
 }
 
 /** Returns what a fault must wait for, so that it hits the node that it is aimed at and not a substitute. */

@@ -18,20 +18,12 @@ export interface LessonPlan {
   steps: readonly LessonStep[]
 }
 
-/**
- * The faults in a session's rounds: the plan of each round's stage, two partitions and a crash in nine minutes, a
- * partition or a leader pause after a minute, or none.
- */
-export const LESSON_FAULTS = ['mission', 'partitions-and-crash', 'cut', 'leader-paused', 'none'] as const
-export type LessonFaults = (typeof LESSON_FAULTS)[number]
-
-/** The mission settings for all rounds of a session. */
+/** The defaults of a lesson's rounds. Read the mission of a cue with `missionIdAt`. */
 export interface LessonMission {
-  /** The id of the lesson's topic. If that has no mission, the lesson has no cue that `needsMission`. */
+  /** The id of the lesson's topic. If that has no mission, each round names its own. */
   missionId: string
   /** Only in a lesson of version 1.1 or earlier. Default, and in place of L3: the level of each round's stage. */
   level?: Level
-  faults: LessonFaults
 }
 
 export const STEP_KINDS = [
@@ -93,7 +85,7 @@ export type Cue = { late?: LateCuePolicy } & (
 /** A cluster of bots, which the instructor view runs and projects. Read its set-up with `botSetupOf`. */
 export type BotsCue = { kind: 'demo'; bots?: BotSetup }
 
-/** Returns a cue's set-up. By default, bots play the lesson's mission by the correct rules, under its fault plan. */
+/** Returns a cue's set-up. By default, bots play the cue's mission by the correct rules, under its fault plan. */
 export const botSetupOf = ({ bots }: BotsCue, missionId: string): BotSetup => bots ?? { missionId, faults: 'mission' }
 
 /** A question that the instructor prepared. Its vote opens when the lesson reaches it. */
@@ -155,7 +147,7 @@ export const CUE_KINDS = [
   'question',
 ] as const satisfies readonly Cue['kind'][]
 
-/** Returns whether a cue shows, plays or reviews the lesson's mission. */
+/** Returns whether a cue shows, plays or reviews the mission of its round. */
 export const needsMission = (cue: Cue): boolean =>
   cue.kind === 'demo' ? cue.bots === undefined : ['rules', 'round', 'screens', 'result', 'mistakes'].includes(cue.kind)
 
@@ -204,5 +196,5 @@ export const SHEET_MINUTES_DEFAULT = 7
 export const STEP_TEXT_LENGTH_MAX = 200
 /** Maximum size of a plan in bytes of UTF-8 JSON. A plan must fit in one message. */
 export const LESSON_BYTES_MAX = 60_000
-/** Maximum number of JSON values in a plan and its `CueOrigins`. The server decodes at most 2,048 in a message. */
+/** Maximum number of JSON values in a plan and its `CueOrigins`. The server decodes few more in a message. */
 export const LESSON_VALUES_MAX = 2_000

@@ -26,12 +26,13 @@ export const isSameCue = (position: CuePosition, other: CuePosition): boolean =>
  * unguided round from the final position, or else the next puzzle. Any other cue stands for itself.
  */
 export function resolveCue({ mission }: Pick<LessonPlan, 'mission'>, cue: Cue): ResolvedCue {
-  const topic = isChallengeCue(cue) ? findTopic(mission.missionId) : undefined
+  if (cue.kind !== 'round' || !isChallengeCue(cue)) return cue
+  const topic = findTopic(cue.missionId ?? mission.missionId)
   if (topic === undefined) return cue
   const late = cue.late && { late: cue.late }
   const { finalPosition: position, finalMinutes: minutes } = topic
   if (topic.hasChallenge) return { kind: 'challenge', ...late }
-  if (position && minutes) return { kind: 'round', minutes, stage: 'unguided', position, ...late }
+  if (position && minutes) return { ...cue, minutes, stage: 'unguided', position, isVoted: false }
   return { kind: 'puzzle', puzzle: topic.laterLessonPuzzles?.[0] ?? topic.lessonPuzzle, ...late }
 }
 
@@ -55,6 +56,12 @@ export function stepKindAt(plan: LessonPlan, index: number): LessonStep['kind'] 
 /** Returns the positions of all cues, in order. */
 export const cuePositionsOf = ({ steps }: LessonPlan): CuePosition[] =>
   steps.flatMap(({ cues }, step) => cues.map((_, cue) => ({ step, cue })))
+
+/** Returns the plan with each of its stored cues replaced. */
+export const mapCues = (plan: LessonPlan, replace: (cue: Cue, position: CuePosition) => Cue): LessonPlan => ({
+  ...plan,
+  steps: plan.steps.map((old, step) => ({ ...old, cues: old.cues.map((item, cue) => replace(item, { step, cue })) })),
+})
 
 /** Returns whether a cue is a slide or question that the instructor wrote. */
 export const isOwnMaterial = (cue: ResolvedCue) => cue.kind === 'text' || cue.kind === 'question'

@@ -11,6 +11,7 @@ import { setupOfStage } from '../../classroom/stage-setup.ts'
 import type { MissionsById } from '../../sim/model/missions-by-id.ts'
 import { lacksMission } from '../topics.ts'
 import { cuePositionsFrom, earlierRoundsOf, homeworkSheetIds } from './cues.ts'
+import { latestMissionIdOf, missionIdsOf, shortLessonTopicOf } from './rounds.ts'
 
 /** Returns whether an open class has anything that `endLesson` would end. */
 export const isInProgress = ({ phase, session, clusters, shown, question }: ClassRecord): boolean =>
@@ -27,21 +28,22 @@ export const isBetweenLessons = (record: ClassRecord): boolean =>
 export function lessonsOf(record: ClassRecord, lastRound?: number): readonly LessonSummary[] {
   const { session, lessons = [] } = record
   if (session === undefined) return lessons
-  const { ready, title, mission } = session.plan
+  const { ready, title } = session.plan
+  const [missionId] = missionIdsOf(session.plan)
   const roundNumber = roundNumberOf(record, record.round)
   const earlierRounds = earlierRoundsOf(session, roundNumber)
   const roundCount = (lastRound ?? roundNumber) - earlierRounds
-  const hasVoted = lacksMission(mission.missionId) && record.pastVotes?.at(-1)?.lessonMs === session.beganMs
+  const hasVoted = lacksMission(missionId) && record.pastVotes?.at(-1)?.lessonMs === session.beganMs
   if (roundCount <= 0 && !hasVoted && cuePositionsFrom(session, session.at, 1).length > 0) return lessons
-  const current = { ready, missionId: mission.missionId, beganMs: session.beganMs, earlierRounds, roundCount }
+  const current = { ready, missionId, beganMs: session.beganMs, earlierRounds, roundCount }
   return [...lessons, title === undefined ? current : { ...current, title }].slice(-HISTORY_LENGTH_MAX)
 }
 
 /** Returns the homework that the running lesson suggests, or else the latest one. */
 export const suggestedHomeworkOf = ({ session, suggestedHomework }: ClassRecord): HomeworkSuggestion | undefined =>
-  session === undefined || lacksMission(session.plan.mission.missionId)
+  session === undefined || shortLessonTopicOf(session.plan) !== null
     ? suggestedHomework
-    : { mission: session.plan.mission.missionId, sheets: homeworkSheetIds(session) }
+    : { mission: latestMissionIdOf(session), sheets: homeworkSheetIds(session) }
 
 /** Ends the lesson, and discards the settings that it made. A round in progress continues as a single round. */
 export function endLesson(missions: MissionsById, record: ClassRecord): ClassRecord {

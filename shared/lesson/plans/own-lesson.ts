@@ -23,7 +23,7 @@ export const stepsOfRound = (round: RoundCue): LessonStep[] => [
 export const newLesson = (missionId: string): LessonPlan => ({
   format: LESSON_FORMAT,
   ready: OWN_LESSON,
-  mission: { missionId, faults: 'mission' },
+  mission: { missionId },
   steps: [
     { kind: 'orient', minutes: JOIN_MINUTES, cues: [{ kind: 'code' }] },
     ...stepsOfRound({ kind: 'round', minutes: ROUND_MINUTES_DEFAULT }),

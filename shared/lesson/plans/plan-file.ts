@@ -1,6 +1,6 @@
 // Serialises and validates lesson plan files.
 
-import type { z } from 'zod'
+import { z } from 'zod'
 import { CUE_KINDS, LESSON_BYTES_MAX, LESSON_FORMAT, LESSON_VALUES_MAX } from '../../classroom/lesson/plan.ts'
 import type { CuePosition, LessonPlan } from '../../classroom/lesson/plan.ts'
 import { lessonPlanSchema } from '../../wire/lesson-plan.ts'
@@ -8,6 +8,7 @@ import { cuePositionsOf } from './cues.ts'
 import { findUnknownIdInPlan } from './unknown-ids.ts'
 import type { UnknownId } from './unknown-ids.ts'
 import { withoutMoments } from './without-moments.ts'
+import { embedFaults, FAULTS_OF_WHOLE_LESSON } from './upgrade.ts'
 import { upgradeLessonPlan } from '../../sim/model/stored-names.ts'
 
 /** Maximum length of a file in characters: enough for the largest plan with any indentation. */
@@ -21,6 +22,7 @@ export type FieldConstraint =
   | { is: 'one-of'; values: readonly string[] }
   | { is: 'absent'; name: string }
   | { is: 'distinct' }
+  | { is: 'faults' }
 
 /** An error has the indices of the step and the cue that it is in, if any. `field` is the path from there. */
 export type LessonPlanError = Partial<CuePosition> &
@@ -36,6 +38,10 @@ export type LessonParseResult = { ok: true; plan: LessonPlan } | { ok: false; er
 
 /** Returns the text of a lesson's file, which is meant for others and so has no moments. */
 export const encodeLessonPlan = (plan: LessonPlan): string => `${JSON.stringify(withoutMoments(plan), null, 2)}\n`
+
+const storedLessonSchema = lessonPlanSchema.extend({
+  mission: lessonPlanSchema.shape.mission.extend({ faults: z.enum(FAULTS_OF_WHOLE_LESSON).exactOptional() }),
+})
 
 function constraintOf(issue: z.core.$ZodIssue): FieldConstraint {
   switch (issue.code) {
@@ -66,6 +72,9 @@ function fieldError(issue: z.core.$ZodIssue): LessonPlanError {
   const [, step, , cue] = issue.path
   const place = { ...(typeof step === 'number' && { step }), ...(typeof cue === 'number' && { cue }) }
   const path = issue.path.slice(2 * Object.keys(place).length)
+  // The errors within a choice of faults would name fields of the wrong alternative.
+  if (path.includes('faults') && path[0] !== 'mission')
+    return { code: 'field', ...place, field: 'faults', expected: { is: 'faults' } }
   return {
     code: 'field',
     ...place,
@@ -95,10 +104,11 @@ export function parseLessonPlan(text: string): LessonParseResult {
   }
   if (typeof value !== 'object' || value === null || !('format' in value) || value.format !== LESSON_FORMAT)
     return { ok: false, error: { code: 'not-a-plan' } }
-  const parsed = lessonPlanSchema.safeParse(upgradeLessonPlan(value))
+  const parsed = storedLessonSchema.safeParse(upgradeLessonPlan(value))
   if (!parsed.success) return { ok: false, error: fieldError(parsed.error.issues[0] as z.core.$ZodIssue) }
-  const plan = parsed.data
+  const plan = embedFaults(parsed.data)
   const unknown = findUnknownIdInPlan(plan)
   if (unknown !== null) return { ok: false, error: { code: 'unknown', ...unknown } }
-  return fitsInMessage(plan) ? { ok: true, plan } : { ok: false, error: { code: 'too-large' } }
+  // A lesson is measured as it was stored, so that one which an earlier version accepted still opens.
+  return fitsInMessage(parsed.data) ? { ok: true, plan } : { ok: false, error: { code: 'too-large' } }
 }

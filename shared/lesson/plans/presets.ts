@@ -15,6 +15,7 @@ import { findTopic } from '../topics.ts'
 import type { Topic } from '../topics.ts'
 import { resolveCue } from './cues.ts'
 import { PUZZLE_MINUTES } from './puzzle-step.ts'
+import { onePartition } from './ready-faults.ts'
 
 const topicOf = (id: string): Topic => findTopic(id) ?? fail(`there is no topic ${id}`)
 
@@ -86,7 +87,7 @@ const FINAL_STEP_MINUTES = 7
 /** Returns the topic's ending. It follows the worksheet, which asks about the decisions of the latest round. */
 function finalStep(missionId: string): LessonStep {
   const stored = whenLate('skip', { kind: 'round', minutes: 5, stage: 'challenge' })
-  const cue = resolveCue({ mission: { missionId, faults: 'mission' } }, stored)
+  const cue = resolveCue({ mission: { missionId } }, stored)
   if (cue.kind === 'challenge') return step('challenge', FINAL_STEP_MINUTES, stored)
   if (cue.kind === 'puzzle') return step('puzzle', FINAL_STEP_MINUTES, cue)
   return step('play', FINAL_STEP_MINUTES, cue, ...RESULT_PARTS.map(part => whenLate('skip', result(part))))
@@ -96,7 +97,7 @@ function finalStep(missionId: string): LessonStep {
 export const firstLesson: LessonPlan = {
   format: LESSON_FORMAT,
   ready: 'first',
-  mission: { missionId: 'quorum-store', faults: 'mission' },
+  mission: { missionId: 'quorum-store' },
   steps: [
     ...untilFirstDebrief(topicOf('quorum-store'), { orient: 4, practice: 3, round: 4, debrief: 7.5 }),
     step('concepts', 6, optionalCard('silence'), card('quorum'), { kind: 'rules' }),
@@ -142,7 +143,7 @@ export function missionLesson(missionId: string): LessonPlan {
   return {
     format: LESSON_FORMAT,
     ready: 'mission',
-    mission: { missionId, faults: 'mission' },
+    mission: { missionId },
     steps: [
       ...untilFirstDebrief(topic, minutes),
       step('concepts', minutes.concepts, ...cards.slice(0, 1).map(card), { kind: 'rules' }),
@@ -159,7 +160,7 @@ export function missionLesson(missionId: string): LessonPlan {
 const shortLesson = ({ id, lessonPuzzle, laterLessonPuzzles = [], cards }: Topic): LessonPlan => ({
   format: LESSON_FORMAT,
   ready: 'short',
-  mission: { missionId: id, faults: 'none' },
+  mission: { missionId: id },
   steps: [
     step('orient', 2, { kind: 'code' }),
     ...[lessonPuzzle, ...laterLessonPuzzles].map(puzzleStep),
@@ -180,7 +181,7 @@ export const lessonOfClass = (topic: Topic): LessonPlan =>
 export const conceptsLecture: LessonPlan = {
   format: LESSON_FORMAT,
   ready: 'lesson',
-  mission: { missionId: 'quorum-store', faults: 'cut' },
+  mission: { missionId: 'quorum-store' },
   steps: [
     step('orient', 5, { kind: 'code' }, optionalCard('definition')),
     step(
@@ -191,7 +192,7 @@ export const conceptsLecture: LessonPlan = {
       votedCard('replication-sharding'),
       votedCard('quorum'),
     ),
-    step('play', 5, { kind: 'round', minutes: 4 }),
+    step('play', 5, { kind: 'round', minutes: 4, faults: { plan: onePartition } }),
     step('debrief', 4, ...RESULT_PARTS.map(result)),
     step('worksheet', 5, whenLate('short', sheet('partition-table', 5))),
     step(

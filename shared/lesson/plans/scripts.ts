@@ -4,8 +4,8 @@
 
 import type { CuePosition, LessonPlan, ResolvedCue } from '../../classroom/lesson/plan.ts'
 import type { ResultPart } from '../../classroom/lesson/slides.ts'
-import { lacksMission } from '../topics.ts'
 import { cueAt, roundsBefore } from './cues.ts'
+import { missionIdAt, missionIdOfRound, shortLessonTopicOf } from './rounds.ts'
 
 export type ScriptId =
   | Exclude<ResolvedCue['kind'], 'result' | 'screens'>
@@ -29,10 +29,12 @@ export type ScriptId =
 export function scriptIdAt(plan: LessonPlan, position: CuePosition): ScriptId | null {
   const cue = cueAt(plan, position)
   if (cue === undefined) return null
-  const earlierRounds = roundsBefore(plan, position)
+  // A new mission starts afresh: its rules are news, and its results compare with no others.
+  const missionId = missionIdAt(plan, position)
+  const earlierRounds = roundsBefore(plan, position).filter(round => missionIdOfRound(plan, round) === missionId)
   switch (cue.kind) {
     case 'code':
-      return lacksMission(plan.mission.missionId) ? 'code-without-rounds' : 'code'
+      return shortLessonTopicOf(plan) === null ? 'code' : 'code-without-rounds'
     case 'card':
       return cue.isVoted === true ? 'voted-card' : 'card'
     case 'rules':

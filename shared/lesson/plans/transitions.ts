@@ -15,9 +15,7 @@ import type {
   ResolvedCue,
   RoundCue,
   RunningLesson,
-  LessonMission,
   LessonPlan,
-  LessonFaults,
 } from '../../classroom/lesson/plan.ts'
 import { botSetupOf } from '../../classroom/lesson/plan.ts'
 import { findInvalidField } from '../../classroom/bot-setup.ts'
@@ -25,7 +23,6 @@ import { SUMMARY_SENTENCE_COUNT } from '../../classroom/lesson/slides.ts'
 import type { Slide } from '../../classroom/lesson/slides.ts'
 import { countedSummariesOf, withProjectedStory } from '../../classroom/round-results.ts'
 import { isRoundTooShort } from '../../classroom/stored-results.ts'
-import { lacksMission } from '../topics.ts'
 import { lessonTrends } from '../mistakes/trends.ts'
 import { openChallenge } from './challenge-step.ts'
 import {
@@ -40,25 +37,27 @@ import {
   isPracticeNext,
   reviewsRound,
   roundCueAt,
-  roundsBefore,
   nextUnplayedRound,
   ownMaterialOf,
   shortenedCueMinutes,
-  stageOfCue,
   wasPlayed,
 } from './cues.ts'
 import { withoutContinuedNotes } from '../markup/notes.ts'
 import { endLesson, lessonsOf } from './ending.ts'
 import { findUnknownIdInPlan, findUnknownId } from './unknown-ids.ts'
 import type { ServerError } from '../../wire/errors.ts'
-import { fitClusterSize } from '../../classroom/cluster-size.ts'
 import { findMission } from '../../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../../sim/model/missions-by-id.ts'
-import { setupOfStage } from '../../classroom/stage-setup.ts'
-import { PLAN_FORMAT } from '../../chaos/plan.ts'
-import type { FaultPlan } from '../../chaos/plan.ts'
-import type { PlannedFault } from '../../sim/model/plan.ts'
-import { NODE_IDS } from '../../sim/model/types.ts'
+import { planOfChoice } from '../../chaos/fault-choice.ts'
+import { faultsOfRound, scheduleRounds, setupOfRound } from './round-setup.ts'
+import {
+  currentFaultsOf,
+  missionIdAt,
+  missionIdOfRound,
+  missionIdsOf,
+  roundOfCue,
+  shortLessonTopicOf,
+} from './rounds.ts'
 
 /** `connected` holds the ids of the connected students. `nowMs` is Unix ms on the server's clock. */
 export interface LessonContext {
@@ -149,12 +148,19 @@ export function beginLesson(record: ClassRecord, plan: LessonPlan | null, contex
     : goToCue(started, position, context)
 }
 
-/** Prepares the step in which students join: it leaves an earlier debrief, and announces the plan's mission. */
-function openLobby(missions: MissionsById, record: ClassRecord, { mission }: LessonPlan): ClassRecord {
-  if (lacksMission(mission.missionId)) return endLesson(missions, record)
+/**
+ * Prepares the step in which students join. It leaves an earlier debrief, and announces the first round's mission, and
+ * its cluster size if it has its own.
+ */
+function openLobby(missions: MissionsById, record: ClassRecord, plan: LessonPlan): ClassRecord {
+  if (shortLessonTopicOf(plan) !== null) return endLesson(missions, record)
   const idle = record.phase === 'debrief' ? endLesson(missions, record) : record
-  if (idle.setup.missionId === mission.missionId) return idle
-  const configured = configureCue(missions, idle, mission, {})
+  const first = roundOfCue(plan, { step: 0, cue: 0 })
+  const missionId = missionIdOfRound(plan, first)
+  const clusterSize = first?.clusterSize
+  const isAnnounced = idle.setup.missionId === missionId && [undefined, idle.setup.clusterSize].includes(clusterSize)
+  if (isAnnounced) return idle
+  const configured = configureCue(missions, idle, plan, { missionId, ...(clusterSize && { clusterSize }) })
   return configured.ok ? configured.record : idle
 }
 
@@ -192,6 +198,8 @@ export function editLesson(
   const onScreens = (running: RunningLesson): string =>
     JSON.stringify([
       cueAt(running.plan, running.at),
+      ['demo', 'challenge'].includes(cueAt(running.plan, running.at)?.kind ?? '') &&
+        missionIdAt(running.plan, running.at),
       isBriefing && [running.plan.mission, roundCueAt(running.plan, nextUnplayedRound(running, running.at))],
     ])
   return record.phase === 'round' || onScreens(session) === onScreens(before)
@@ -215,35 +223,16 @@ function askPrepared(
   return openQuestion(record, { n: (record.questions ?? 0) + 1, text, options, ...(right && { right }) })
 }
 
-/**
- * Sets up a round of a plan with the settings of its stage, unless the plan names others. The cluster size is the
- * class's, or the closest one that the round allows. The instructor's parameters are retained if the mission and the
- * size are unchanged.
- */
+/** Sets the class up for a round of a plan. */
 function configureCue(
   missions: MissionsById,
   record: ClassRecord,
-  { missionId, level }: LessonMission,
-  cue: Omit<Partial<RoundCue>, 'minutes'> & { minutes?: number | undefined },
+  plan: LessonPlan,
+  round: Partial<RoundCue>,
 ): ClassChange {
-  const mission = findMission(missions, missionId)
+  const mission = findMission(missions, missionIdOfRound(plan, round))
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
-  const before = record.setup
-  const stage = stageOfCue(cue) === 'guided' ? 'guided' : 'unguided'
-  const { position } = cue
-  const clusterSize = fitClusterSize(mission, position, before.clusterSize)
-  const preset = setupOfStage(mission, stage, clusterSize)
-  const isSameCluster = before.missionId === missionId && before.clusterSize === clusterSize
-  const chosen = { ...(isSameCluster && before.chosen) }
-  const setup = {
-    ...preset,
-    level: level === undefined || level === 'L3' ? preset.level : level,
-    minutes: cue.minutes ?? preset.minutes,
-    clusterSize,
-    position,
-    chosen,
-  }
-  return configureRound(missions, record, setup)
+  return configureRound(missions, record, setupOfRound(mission, plan, round, record.setup))
 }
 
 /**
@@ -257,16 +246,11 @@ function validateLessonPlan(missions: MissionsById, record: ClassRecord, plan: L
     const played = findMission(missions, cue.bots.missionId)
     if (played === undefined || findInvalidField(played, cue.bots) !== null) return UNKNOWN_ID
   }
-  const { mission } = plan
-  if (lacksMission(mission.missionId)) return record.phase === 'round' ? ROUND_IN_PROGRESS : null
-  const rounds = cuePositionsOf(plan).flatMap(position => roundCueAt(plan, position) ?? [])
-  for (const cue of [{ kind: 'round', minutes: 1 } as const, ...rounds]) {
-    const configured = configureCue(missions, { ...record, phase: 'lobby' }, mission, cue)
-    if (!configured.ok) return configured.reason
-  }
-  return mission.faults === 'leader-paused' && missions[mission.missionId]?.faults.leaderTracker === undefined
-    ? { code: 'mission-has-no-leader' }
-    : null
+  if (shortLessonTopicOf(plan) !== null) return record.phase === 'round' ? ROUND_IN_PROGRESS : null
+  if (missionIdsOf(plan).some(id => findMission(missions, id) === undefined)) return { code: 'mission-not-found' }
+  for (const { at, unplayable } of scheduleRounds(missions, plan, record.setup))
+    if (unplayable !== null) return { code: 'step-not-playable', step: at.step + 1, setting: unplayable }
+  return null
 }
 
 const movedTo = (running: RunningLesson, position: CuePosition, nowMs: number): RunningLesson => ({
@@ -332,9 +316,9 @@ function slideOf(record: ClassRecord, running: RunningLesson, cue: ResolvedCue):
       // Every page receives the slide, so it must not hold the right answer.
       return { kind: 'text', title: slide.text, markdown: '' }
     case 'demo':
-      return { kind: 'demo', missionId: botSetupOf(slide, running.plan.mission.missionId).missionId }
+      return { kind: 'demo', missionId: botSetupOf(slide, missionIdAt(running.plan, running.at)).missionId }
     case 'challenge':
-      return { kind: 'challenge', missionId: running.plan.mission.missionId }
+      return { kind: 'challenge', missionId: missionIdAt(running.plan, running.at) }
     case 'sentences':
       return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
     case 'sheet':
@@ -369,16 +353,14 @@ function briefRound(
   cuePosition: CuePosition | undefined,
   connected: readonly string[],
 ): ClassChange {
-  const { mission } = running.plan
-  const cue = roundCueAt(running.plan, cuePosition)
-  const isShort = cuePosition !== undefined && cue?.late === 'short' && running.shortened.includes(cuePosition.step)
-  const minutes = isShort ? shortenedCueMinutes(cue) : cue?.minutes
-  const configured = configureCue(missions, record, mission, { ...cue, minutes })
+  const { plan, at, shortened } = running
+  const round = roundCueAt(plan, cuePosition) ?? { missionId: missionIdAt(plan, at), faults: currentFaultsOf(running) }
+  const isShort = 'minutes' in round && round.late === 'short' && shortened.some(step => step === cuePosition?.step)
+  const timed = isShort ? { ...round, minutes: shortenedCueMinutes(round) } : round
+  const configured = configureCue(missions, record, plan, timed)
   if (!configured.ok) return configured
   const { clusterSize, position: startPosition } = configured.record.setup
-  const earlierRounds = roundsBefore(running.plan, cuePosition ?? running.at).length
-  const faultPlan = faultPlanFor(cue?.isPractice === true ? 'none' : mission.faults, { clusterSize, earlierRounds })
-  const planned = setFaultPlan(configured.record, faultPlan)
+  const planned = setFaultPlan(configured.record, planOfChoice(faultsOfRound(round, { clusterSize })))
   if (!planned.ok) return planned
   // A class that is already in a briefing retains its seating, which the instructor may have changed.
   return record.phase === 'briefing' &&
@@ -453,64 +435,3 @@ function syncPosition(missions: MissionsById, record: ClassRecord, nowMs: number
   const advanced = goToCue(synced, next, { missions, connected: seated, nowMs })
   return advanced.ok ? advanced.record : synced
 }
-
-// The fault plans that a lesson plan can choose for its rounds.
-
-/** The round for which faults are planned. `earlierRounds` counts the plan's rounds before it, without practice. */
-interface PlannedRound {
-  clusterSize: number
-  earlierRounds: number
-}
-
-const afterOneMinute = { do: 'fault', atMs: 60_000 } as const
-
-/**
- * Partitions a minority, crashes a node, and partitions another minority. The nodes are named, so that all clusters
- * meet the same faults, and each round starts further along the ring of nodes, so that no round repeats the last.
- */
-function partitionsAndCrash({ clusterSize, earlierRounds }: PlannedRound): PlannedFault[] {
-  const minoritySize = Math.floor((clusterSize - 1) / 2)
-  const ring = NODE_IDS.slice(0, clusterSize)
-  const nodesFrom = (offset: number, count: number): string[] => {
-    const first = (offset + earlierRounds * minoritySize) % clusterSize
-    return [...ring, ...ring].slice(first, first + count).toSorted()
-  }
-  return [
-    { do: 'fault', atMs: 115_000, type: 'partition', params: { side: nodesFrom(0, minoritySize) }, durationMs: 60_000 },
-    {
-      do: 'fault',
-      atMs: 270_000,
-      type: 'crash',
-      params: { nodes: nodesFrom(2 * minoritySize, 1) },
-      durationMs: 30_000,
-    },
-    {
-      do: 'fault',
-      atMs: 360_000,
-      type: 'partition',
-      params: { side: nodesFrom(minoritySize, minoritySize) },
-      durationMs: 90_000,
-    },
-  ]
-}
-
-const FAULTS: { readonly [F in Exclude<LessonFaults, 'mission'>]: (round: PlannedRound) => PlannedFault[] } = {
-  'partitions-and-crash': partitionsAndCrash,
-  cut: () => [{ ...afterOneMinute, type: 'partition', params: { side: ['half'] }, durationMs: 90_000 }],
-  'leader-paused': () => [
-    {
-      ...afterOneMinute,
-      type: 'pause',
-      params: { nodes: ['leader'] },
-      durationMs: 45_000,
-      when: { kind: 'leader', forMs: 5_000 },
-    },
-  ],
-  none: () => [],
-}
-
-/** Returns the fault plan for a round of a session, titled with its id. Null means the mission's default. */
-export const faultPlanFor = (faults: LessonFaults, round: PlannedRound): FaultPlan | null =>
-  faults === 'mission'
-    ? null
-    : { format: PLAN_FORMAT, title: faults, missionId: null, seed: null, steps: FAULTS[faults](round) }

@@ -4,6 +4,7 @@ import type { Slide } from '../../classroom/lesson/slides.ts'
 import { CONCEPT_CARD_IDS } from '../cards/ids.ts'
 import { SHEET_IDS } from '../sheets/ids.ts'
 import { lacksMission, missionTopics } from '../topics.ts'
+import { missionIdAt } from './rounds.ts'
 
 /** An id that this version does not have, and the ids of that kind that it does have. */
 export interface UnknownId {
@@ -37,12 +38,14 @@ export function findUnknownId(item: Slide | Cue): UnknownId | null {
 }
 
 /** Returns the first unknown id in a plan, with the position of its cue if it is in one, or null. */
-export function findUnknownIdInPlan({ mission, steps }: LessonPlan): (UnknownId & Partial<CuePosition>) | null {
+export function findUnknownIdInPlan(plan: LessonPlan): (UnknownId & Partial<CuePosition>) | null {
+  const { mission, steps } = plan
+  let usesDefaultMission = false
   for (const [step, { cues }] of steps.entries())
     for (const [cue, item] of cues.entries()) {
       const unknown = findUnknownId(item)
       if (unknown !== null) return { ...unknown, step, cue }
+      usesDefaultMission ||= needsMission(item) && missionIdAt(plan, { step, cue }) === mission.missionId
     }
-  if (lacksMission(mission.missionId) && !steps.some(({ cues }) => cues.some(needsMission))) return null
-  return firstUnknown('mission', [mission.missionId])
+  return lacksMission(mission.missionId) && !usesDefaultMission ? null : firstUnknown('mission', [mission.missionId])
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
+import { withFaultsInAllRounds } from '#shared/lesson/plans/rounds.ts'
 import { texts } from '#text/instructor'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as studentText } from '#text/students'
@@ -99,15 +100,14 @@ describe("the instructor's lobby", () => {
 
   test('finds a draft of version 1.1, whose help level survives another edit', { tags: 'slow' }, async () => {
     const { view, startedPlan } = await openLobby()
-    const base = { ...firstLesson, mission: { ...firstLesson.mission, sameSeed: true } }
+    const base = { ...firstLesson, mission: { ...firstLesson.mission, sameSeed: true, faults: 'mission' } }
     const plan = { ...base, title: 'Week one', mission: { ...base.mission, level: 'L1' } }
     view.profile.localStorage.setItem('netsplit-lesson-drafts', JSON.stringify([{ base, plan, selected: { step: 0 } }]))
     await view.reload()
     await view.click('button', lessonPlanText.edit.openDraft)
-    await view.user.click(await view.findByText(lessonPlanText.edit.missionSettings))
-    await view.select(lessonPlanText.edit.faults, 'none')
+    await view.click('button', lessonPlanText.edit.down({ what: lessonPlanText.edit.step({ n: 1 }) }))
     await view.click('button', lessonPlanText.edit.start)
-    expect((await startedPlan())?.mission).toEqual({ missionId: 'quorum-store', level: 'L1', faults: 'none' })
+    expect((await startedPlan())?.mission).toEqual({ missionId: 'quorum-store', level: 'L1' })
   })
 
   test('preselects the first lesson, and the mission lesson when another mission is chosen', async () => {
@@ -150,7 +150,7 @@ describe("the instructor's lobby", () => {
     const { view, startedPlan } = await openLobby()
     await view.click('checkbox', texts.setup.ownFaults)
     await pressSpaceFor(view, lessonPlanText.next.puzzle)
-    expect(await startedPlan()).toMatchObject({ ready: 'first', mission: { faults: 'none' } })
+    expect(await startedPlan()).toEqual(withFaultsInAllRounds(firstLesson, 'none'))
   })
 
   test("hides the co-instructor's link until it is asked for", async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
+import { withFaultsInAllRounds } from '#shared/lesson/plans/rounds.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as lessonPlanText } from '#text/lesson-plans'
@@ -65,7 +66,7 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
 
   test("waits under Ask if only the instructor injects a lesson's faults", async () => {
     const { instructor, command, openView } = await openClass(site, 1)
-    const plan = { ...firstLesson, mission: { ...firstLesson.mission, faults: 'none' as const } }
+    const plan = withFaultsInAllRounds(firstLesson, 'none')
     await command({ kind: 'session', plan })
     await startGuidedRound(instructor, plan, true)
     await command({ kind: 'speed', speed: 4 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { LessonFaults } from '#shared/classroom/lesson/plan.ts'
+import type { FaultChoice } from '#shared/chaos/fault-choice.ts'
 import { firstLesson, screensStep } from '#shared/lesson/plans/presets.ts'
 import { texts } from '#text/compare-screens'
 import { texts as planTexts } from '#text/lesson-plans'
@@ -10,14 +10,11 @@ describe('Compare screens', () => {
   const site = setUpSite()
 
   /** Plays a round of one minute with Ana and the other students, up to the question. */
-  async function reachQuestion(otherCount: number, faults: LessonFaults) {
+  async function reachQuestion(otherCount: number, faults: FaultChoice) {
     const { instructor, command, join, openView } = await openClass(site, otherCount)
     const ana = await join('Ana')
-    const steps = [{ kind: 'play', minutes: 1, cues: [{ kind: 'round', minutes: 1 }] } as const, screensStep]
-    await command(
-      { kind: 'session', plan: { ...firstLesson, mission: { ...firstLesson.mission, faults }, steps } },
-      { kind: 'start', chaos: true },
-    )
+    const steps = [{ kind: 'play', minutes: 1, cues: [{ kind: 'round', minutes: 1, faults }] } as const, screensStep]
+    await command({ kind: 'session', plan: { ...firstLesson, steps } }, { kind: 'start', chaos: true })
     await site.clock.advanceUntil('the debrief', () => instructor.lobby.phase === 'debrief', 500)
     expect(instructor.lobby.shown).toMatchObject({ kind: 'screens', part: 'question' })
     return { ana, openView }

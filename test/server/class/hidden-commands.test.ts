@@ -4,6 +4,7 @@ import type { Connection } from '#server/round/connection.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
+import { withFaultsInAllRounds } from '#shared/lesson/plans/rounds.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { closeLater } from '../../helpers/cleanup.ts'
 import { createTestSession } from '../harness/session.ts'
@@ -83,7 +84,7 @@ test.each([
   closeLater(() => session.dispose())
   const page = quietPage()
   const who = await session.join({ role: 'instructor', secret: 'secret' }, page)
-  const plan = { ...firstLesson, mission: { ...firstLesson.mission, faults } }
+  const plan = withFaultsInAllRounds(firstLesson, faults)
   await session.receive(who, page, { type: 'command', body: { seq: 1, command: { kind: 'session', plan } } })
   expect([page.answers.at(-1), lobbyFields(session).lacksMissionFaults]).toEqual(['ack', lacks])
 })

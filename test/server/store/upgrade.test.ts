@@ -124,7 +124,14 @@ describe('files and browser storage with the previous names', () => {
   })
 
   test('upgrades a lesson plan', () => {
-    expect(parseLessonPlan(JSON.stringify(oldSession))).toEqual({ ok: true, plan: newSession })
+    expect(parseLessonPlan(JSON.stringify(oldSession))).toEqual({
+      ok: true,
+      plan: {
+        ...newSession,
+        mission: { missionId: 'election', level: 'L2' },
+        steps: [{ kind: 'play', minutes: 5, cues: [{ kind: 'round', minutes: 5, faults: 'none' }] }],
+      },
+    })
   })
 
   test('upgrades a worksheet draft', () => {

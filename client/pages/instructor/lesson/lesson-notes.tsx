@@ -5,7 +5,7 @@ import { render } from 'preact'
 import type { QuestionCue, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import { findPuzzle } from '#shared/puzzles/registry.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
+import { missionIdOfRound, missionIdsOf } from '#shared/lesson/plans/rounds.ts'
 import { lacksMission } from '#shared/lesson/topics.ts'
 import { getMissionIfLoaded, waitForMission } from '../../../loader/missions.ts'
 import { StoredLevelNotice } from '../../../components/class/stored-level-notice.tsx'
@@ -17,10 +17,17 @@ import { pausedVoteOf } from './votes.ts'
 import { InlineMarkdown, loadFormulaRenderer, Markdown } from '../../../components/slides/markdown.tsx'
 import { texts as voteTexts } from '#text/vote'
 import { texts as controlTexts } from '#text/lesson-controls'
-import { cuePositionsOf, isResultWithoutRound, ownMaterialOf, resolveCue } from '#shared/lesson/plans/cues.ts'
+import {
+  cuePositionsOf,
+  isResultWithoutRound,
+  ownMaterialOf,
+  resolveCue,
+  roundCueAt,
+} from '#shared/lesson/plans/cues.ts'
 import { notesIn, slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes.ts'
 import { FORMULA } from '#shared/lesson/markup/formulas.ts'
 import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
+import { nameOfChoice } from '../../../model/faults/chosen-faults.ts'
 import { voteKeysOf } from '../../../model/vote-keys.ts'
 import { hasMarkup } from '../../../components/slides/instructor-text.tsx'
 import { TableHead } from '../../../components/index.ts'
@@ -28,8 +35,7 @@ import './notes/lesson-notes.css'
 
 /** Opens the browser's print dialog with the plan's notes in place of the page. */
 export async function printLessonNotes(plan: LessonPlan): Promise<void> {
-  const { missionId } = plan.mission
-  await waitForMission(missionId)
+  await Promise.all(missionIdsOf(plan).map(id => waitForMission(id)))
   const written = [
     ...ownMaterialOf(plan).flatMap(textsOf),
     ...plan.steps.flatMap(({ say = '', students = '' }) => [say, students]),
@@ -38,38 +44,32 @@ export async function printLessonNotes(plan: LessonPlan): Promise<void> {
   const container = document.querySelector('.lesson-notes') ?? document.createElement('article')
   container.className = 'lesson-notes'
   document.body.append(container)
-  render(<LessonNotes plan={plan} mission={getMissionIfLoaded(missionId)} />, container)
+  render(<LessonNotes plan={plan} />, container)
   addEventListener('afterprint', () => container.remove(), { once: true })
   print()
 }
 
-function LessonNotes({ plan, mission }: { plan: LessonPlan; mission: Mission | null }) {
-  const { missionId, level, faults } = plan.mission
-  const cues = plan.steps.flatMap(step => step.cues.map(cue => resolveCue(plan, cue)))
-  const hasVote = cues.some(cue => cue.kind === 'round' && cue.isVoted === true)
-  const vote = hasVote && mission !== null ? pausedVoteOf(mission) : undefined
+function LessonNotes({ plan }: { plan: LessonPlan }) {
+  const missionIds = missionIdsOf(plan).filter(id => !lacksMission(id))
   const lateChanges = describeLateChanges(plan, cuePositionsOf(plan))
   return (
     <>
       <h1>{planNameAndLength(plan)}</h1>
-      {!lacksMission(missionId) && (
-        <p>
-          <b>{texts.edit.mission}:</b> {missionName(missionId)}. <b>{texts.edit.faults}:</b> {texts.faults[faults]}.
+      {missionIds.map(id => (
+        <p key={id}>
+          <b>{missionName(id)}:</b> {getMissionIfLoaded(id)?.lesson.brief}
         </p>
-      )}
-      <StoredLevelNotice level={level} />
-      <p>{mission?.lesson.brief}</p>
+      ))}
+      <StoredLevelNotice level={plan.mission.level} />
       <table>
         <TableHead titles={Object.values(texts.notes.columns)} />
         {plan.steps.map((_, step) => (
           <StepRows key={step} plan={plan} step={step} />
         ))}
       </table>
-      {vote !== undefined && (
-        <p>
-          <b>{texts.notes.pausedVote}:</b> {vote.question} {vote.answer}
-        </p>
-      )}
+      {missionIds.map(id => (
+        <PausedVote key={id} plan={plan} missionId={id} />
+      ))}
       {lateChanges !== '' && (
         <p>
           <b>{texts.late.when}:</b> {lateChanges}.
@@ -80,6 +80,22 @@ function LessonNotes({ plan, mission }: { plan: LessonPlan; mission: Mission | n
         <Material key={index} cue={cue} />
       ))}
     </>
+  )
+}
+
+/** The question and answer of a mission's vote, if one of its rounds pauses for that. */
+function PausedVote({ plan, missionId }: { plan: LessonPlan; missionId: string }) {
+  const mission = getMissionIfLoaded(missionId)
+  const hasVote = cuePositionsOf(plan).some(position => {
+    const round = roundCueAt(plan, position)
+    return round?.isVoted === true && missionIdOfRound(plan, round) === missionId
+  })
+  const vote = hasVote && mission !== null ? pausedVoteOf(mission) : undefined
+  if (vote === undefined) return null
+  return (
+    <p>
+      <b>{texts.notes.pausedVote}:</b> {vote.question} {vote.answer}
+    </p>
   )
 }
 
@@ -143,6 +159,11 @@ function StepRows({ plan, step }: { plan: LessonPlan; step: number }) {
               <b>
                 <PrintedText text={puzzle ? puzzleTexts.title({ title: puzzle.text.title }) : cueName(plan, cue)} />
               </b>
+              {cue.kind === 'round' && cue.isPractice !== true && (
+                <small>
+                  {texts.edit.faults}: {nameOfChoice(cue.faults ?? 'mission')}
+                </small>
+              )}
               {cue.kind !== 'card' && cue.kind !== 'text' && (
                 <small>
                   <PrintedText text={students} />

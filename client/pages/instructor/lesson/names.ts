@@ -2,7 +2,6 @@
 // items to show or run, such as a card, a worksheet or a round.
 
 import { roundMinutesOf } from '#shared/classroom/round-length.ts'
-import { botSetupOf } from '#shared/classroom/lesson/plan.ts'
 import type { CuePosition, ResolvedCue, RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
@@ -18,7 +17,9 @@ import {
   stepKindAt,
 } from '#shared/lesson/plans/cues.ts'
 import type { PlanWithShortenedSteps } from '#shared/lesson/plans/cues.ts'
+import { OWN_LESSON } from '#shared/lesson/plans/own-lesson.ts'
 import { conceptsLecture, firstLesson } from '#shared/lesson/plans/presets.ts'
+import { missionIdAt, missionIdOfRound } from '#shared/lesson/plans/rounds.ts'
 import { scriptIdAt } from '#shared/lesson/plans/scripts.ts'
 import type { ScriptId } from '#shared/lesson/plans/scripts.ts'
 import { sheetName } from '#shared/lesson/sheets/ids.ts'
@@ -50,6 +51,7 @@ export function planName(plan: Pick<LessonPlan, 'ready' | 'title'> & { mission: 
   if (plan.title !== undefined) return plan.title
   if (plan.ready === firstLesson.ready) return texts.titles.first
   if (plan.ready === conceptsLecture.ready) return texts.titles.lecture
+  if (plan.ready === OWN_LESSON) return texts.titles.own
   return texts.titles[lacksMission(plan.mission.missionId) ? 'short' : 'mission']({
     name: missionName(plan.mission.missionId),
   })
@@ -92,7 +94,7 @@ export function cueName(plan: LessonPlan, given: ResolvedCue): string {
       if (cue.isPractice === true) return texts.practice({ minutes: roundMinutesOf(cue) })
       return texts[cue.stage === 'unguided' ? 'unguidedRound' : 'round']({
         minutes: roundMinutesOf(cue),
-        mission: roundName(plan.mission.missionId, cue.position),
+        mission: roundName(missionIdOfRound(plan, cue), cue.position),
       })
     case 'challenge':
       return texts.challenge
@@ -124,7 +126,7 @@ export function builtInGuidance(plan: LessonPlan, position: CuePosition): Guidan
   const byMission: { readonly [missionId: string]: { readonly [Id in ScriptId]?: string } } = scriptTexts.missions
   const ofCard =
     id === 'card' && cue?.kind === 'card' && isConceptCardId(cue.card) ? scriptTexts.cards[cue.card] : undefined
-  const { missionId } = cue?.kind === 'demo' ? botSetupOf(cue, plan.mission.missionId) : plan.mission
+  const missionId = (cue?.kind === 'demo' ? cue.bots?.missionId : undefined) ?? missionIdAt(plan, position)
   return { students, talkingPoints: ofCard ?? byMission[missionId]?.[id] ?? general }
 }
 

@@ -1,5 +1,6 @@
 import { faultLabel } from '#shared/describe/faults.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
+import { currentFaultsOf } from '#shared/lesson/plans/rounds.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
@@ -22,8 +23,8 @@ import { classTimeMs } from '../../../room/class-time.ts'
 
 /** Returns whether the next round has planned faults. */
 function runsFaultPlan(session: InstructorSession): boolean {
-  const lesson = session.runningPlan.value?.plan
-  return lesson === undefined ? shouldAutoRunPlan.value : lesson.mission.faults !== 'none'
+  const running = session.runningPlan.value
+  return running === null ? shouldAutoRunPlan.value : currentFaultsOf(running) !== 'none'
 }
 
 /** Lists the faults of a plan with their times. */

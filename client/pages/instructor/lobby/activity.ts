@@ -1,9 +1,10 @@
 // What the instructor has chosen to run, before it starts. The server learns of a lesson only when it begins.
 
 import { signal } from '@preact/signals'
-import type { CuePosition, LessonFaults, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import type { CuePosition, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
+import { withFaultsInAllRounds } from '#shared/lesson/plans/rounds.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { texts } from '#text/instructor'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
@@ -12,6 +13,8 @@ import type { LobbyView } from '../../../room/lobby-view.ts'
 
 export const ACTIVITIES = ['first', 'mission', 'single'] as const
 export type Activity = (typeof ACTIVITIES)[number]
+
+type LessonFaults = 'mission' | 'none'
 
 const choice = signal<Activity | null>(null)
 /** Null leaves a lesson its own faults. */
@@ -22,11 +25,6 @@ export const ownVersionOf = (plan: LessonPlan): LessonPlan =>
   savedLessons.value.find(
     ({ ready, mission }) => ready === plan.ready && mission.missionId === plan.mission.missionId,
   ) ?? plan
-
-const withFaults = (plan: LessonPlan, faults: LessonFaults): LessonPlan => ({
-  ...plan,
-  mission: { ...plan.mission, faults },
-})
 
 export function chooseActivity(activity: Activity): void {
   choice.value = activity
@@ -42,7 +40,7 @@ export function planOf(activity: Activity, lobby: LobbyView): LessonPlan | null 
   // A stored class may name a mission that this version lacks.
   const isFirst = activity === 'first' || findTopic(lobby.missionId) === undefined
   const plan = ownVersionOf(isFirst ? firstLesson : missionLesson(lobby.missionId))
-  return withFaults(plan, lessonFaults.value ?? plan.mission.faults)
+  return lessonFaults.value === null ? plan : withFaultsInAllRounds(plan, lessonFaults.value)
 }
 
 export const chosenPlan = (lobby: LobbyView): LessonPlan | null => planOf(chosenActivity(lobby), lobby)
@@ -57,7 +55,7 @@ export const lessonInLobby = ({ session, lobby }: SessionProps): LessonPlan | nu
 export function setLessonFaults(session: InstructorSession, faults: LessonFaults): void {
   const running = session.runningPlan.value
   if (running === null) lessonFaults.value = faults
-  else void session.command({ kind: 'session', plan: withFaults(running.plan, faults) })
+  else void session.command({ kind: 'session', plan: withFaultsInAllRounds(running.plan, faults) })
 }
 
 /** Chooses a single round for a setting that a lesson would override, and says so if that replaces a lesson. */

@@ -8,6 +8,7 @@ import { Emphasis } from '../../../components/emphasis.tsx'
 import { texts } from '#text/instructor'
 import type { RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { resolveCue, stepKindAt } from '#shared/lesson/plans/cues.ts'
+import { missionIdsOf } from '#shared/lesson/plans/rounds.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts as stageTexts } from '#text/stages'
@@ -148,7 +149,7 @@ function ActivityPanel({ session, lobby }: SessionProps) {
           <ActivityOption key={activity} activity={activity} lobby={lobby} />
         ))}
       </div>
-      <MissionField current={plan?.mission.missionId ?? lobby.missionId} onChoose={chooseMission} />
+      <MissionField current={plan === null ? lobby.missionId : missionIdsOf(plan)[0]} onChoose={chooseMission} />
       {plan === null ? (
         <>
           <StageField session={session} lobby={lobby} />

@@ -5,7 +5,7 @@ import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/r
 import { Button, FilePicker, SegmentedField, SelectField, Icon } from '../../../components/index.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
-import { texts as lessonPlanText } from '#text/lesson-plans'
+import { nameOfChoice } from '../../../model/faults/chosen-faults.ts'
 import {
   createRandomPlan,
   downloadPlan,
@@ -14,6 +14,7 @@ import {
   setAutoRunPlan,
   shouldAutoRunPlan,
 } from '../faults/plans.ts'
+import { hasNoPlannedFaults } from '#shared/lesson/plans/rounds.ts'
 import { lessonInLobby, setLessonFaults, switchToSingleRound } from '../lobby/activity.ts'
 import { faultSourceOf, missionStepsOf, updateSetup, selectStage } from './round-setup.ts'
 import type { FaultSource, RoundSetup } from './round-setup.ts'
@@ -128,7 +129,7 @@ function FaultSourceField({ session, lobby }: SessionProps) {
     setError(result.error)
     if (result.plan !== null) await applyPlan(result.plan)
   }
-  const lessonSource = lesson?.mission.faults === 'none' ? 'none' : 'mission'
+  const lessonSource = lesson !== null && hasNoPlannedFaults(lesson) ? 'none' : 'mission'
   const source = lesson === null ? faultSourceOf(session) : lessonSource
   const chosenPlan = session.plan.value
   const linkedPlan = loadedPlan.value
@@ -205,8 +206,7 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   if (count === 0) return t.ofNobody
   const faultsText = t.faults({ count })
-  // A fault plan that comes from a lesson plan has an id in place of a title, so look up the localised name.
-  const title = Object.entries(lessonPlanText.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
+  const title = plan === null ? '' : nameOfChoice({ plan })
   switch (faultSourceOf(session)) {
     case 'none':
       return t.ofNobody
@@ -243,7 +243,7 @@ export function StageField({ session, lobby }: SessionProps) {
 export function OwnFaultsField({ session, lobby }: SessionProps) {
   const lesson = lessonInLobby({ session, lobby })
   if (lesson === null && session.runningPlan.value !== null) return null
-  const isOn = lesson === null ? !shouldAutoRunPlan.value : lesson.mission.faults === 'none'
+  const isOn = lesson === null ? !shouldAutoRunPlan.value : hasNoPlannedFaults(lesson)
   const toggle = (): void => {
     if (lesson === null) setAutoRunPlan(isOn)
     else setLessonFaults(session, isOn ? 'mission' : 'none')

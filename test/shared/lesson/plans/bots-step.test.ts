@@ -13,7 +13,7 @@ const RETRIES: BotSetup = { missionId: 'exactly-once', rules: 'new-key', faults:
 const lessonWith = (bots: BotSetup | undefined, missionId = 'election'): LessonPlan => ({
   format: LESSON_FORMAT,
   ready: missionId,
-  mission: { missionId, faults: 'mission' },
+  mission: { missionId },
   steps: [{ kind: 'demo', minutes: 3, cues: [{ kind: 'demo', ...(bots && { bots }) }] }],
 })
 

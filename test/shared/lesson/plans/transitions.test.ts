@@ -23,6 +23,7 @@ import {
   showSlide,
 } from '#shared/lesson/plans/transitions.ts'
 import { conceptsLecture as lesson, firstLesson, lessonOfClass, missionLesson } from '#shared/lesson/plans/presets.ts'
+import { embedFaults } from '#shared/lesson/plans/upgrade.ts'
 import { endLesson, suggestedHomeworkOf } from '#shared/lesson/plans/ending.ts'
 import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
@@ -184,9 +185,9 @@ test("a lesson's suggestion of homework outlasts its end, and a false start of t
 })
 
 test('rejects a plan with an unplayable round when the session starts', () => {
-  const plan: LessonPlan = { ...lesson, mission: { ...lesson.mission, faults: 'leader-paused' } }
+  const plan = embedFaults({ ...firstLesson, mission: { ...firstLesson.mission, faults: 'leader-paused' } })
   expect(beginLesson(createClassRecord(firstMission, ''), plan, atMinute(0))).toMatchObject({
-    reason: { code: 'mission-has-no-leader' },
+    reason: { code: 'step-not-playable', step: 5, setting: 'faults' },
   })
 })
 
@@ -228,7 +229,7 @@ test('a plan plays Figure 8 with five nodes; unknown positions are rejected', ()
   expect(go(first, 9)).toMatchObject({ phase: 'briefing', setup: { position: 'figure-8', clusterSize: 5 } })
   expect(go(go(first, 9), 3).setup.position).toBeUndefined()
   expect(beginLesson(fresh, { ...plan, mission: election.mission }, atMinute(0))).toMatchObject({
-    reason: { code: 'position-not-found', mission: 'election', position: 'figure-8', known: [] },
+    reason: { code: 'step-not-playable', step: 10, setting: 'position' },
   })
 })
 
@@ -321,7 +322,7 @@ describe('Compare screens', () => {
 describe('the first lesson', () => {
   function faultsAt(step: number, clusterSize: number) {
     const fresh = createClassRecord(firstMission, '')
-    const edited: LessonPlan = { ...firstLesson, mission: { ...firstLesson.mission, faults: 'partitions-and-crash' } }
+    const edited = embedFaults({ ...firstLesson, mission: { ...firstLesson.mission, faults: 'partitions-and-crash' } })
     const record = commit(beginLesson({ ...fresh, setup: { ...fresh.setup, clusterSize } }, edited, atMinute(0)))
     const { plan } = go(record, step)
     expect(

@@ -1,14 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
-import { CUE_KINDS, needsMission, LESSON_FAULTS, STEPS_MAX } from '#shared/classroom/lesson/plan.ts'
-import type {
-  Cue,
-  CuePosition,
-  QuestionCue,
-  LessonMission,
-  LessonPlan,
-  LessonStep,
-} from '#shared/classroom/lesson/plan.ts'
+import { CUE_KINDS, needsMission, STEPS_MAX } from '#shared/classroom/lesson/plan.ts'
+import type { Cue, CuePosition, QuestionCue, LessonPlan, LessonStep } from '#shared/classroom/lesson/plan.ts'
 import { SLIDE_MARKDOWN_LENGTH_MAX } from '#shared/classroom/lesson/slides.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import {
@@ -20,15 +13,14 @@ import {
 } from '#shared/lesson/plans/cues.ts'
 import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import type { LessonPlanError } from '#shared/lesson/plans/plan-file.ts'
-import { lacksMission, missionTopics } from '#shared/lesson/topics.ts'
+import { lacksMission } from '#shared/lesson/topics.ts'
 import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import type { Deck } from '#shared/lesson/markup/deck.ts'
 import { withoutHiddenSlides } from '#shared/lesson/markup/hidden-slides.ts'
 import { textsOf } from '#shared/lesson/markup/notes.ts'
 import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
 import { sameJson } from '#shared/util/json.ts'
-import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
-import { Button, SelectField } from '../../../../components/index.ts'
+import { Button } from '../../../../components/index.ts'
 import { Icon } from '../../../../components/icon.tsx'
 import { Menu } from '../../../../components/menu.tsx'
 import { UnsavedWorkNotice } from '../../../../components/unsaved-work.tsx'
@@ -44,7 +36,7 @@ import type { LessonDraft } from '../../../../storage/lesson-drafts.ts'
 import { texts as controlTexts } from '#text/lesson-controls'
 import { texts } from '#text/lesson-plans'
 import type { InstructorSession } from '../../state/session.ts'
-import { cueName, missionName, planName, stepName } from '../names.ts'
+import { cueName, planName, stepName } from '../names.ts'
 import { useUnusable } from '../material/unusable.tsx'
 import { canBeAsked } from '../material/parts.tsx'
 import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
@@ -62,7 +54,6 @@ import {
   removeSelected,
   replaceWithDeck,
   splitAllDecks,
-  withStartPosition,
   withSteps,
 } from './edits.ts'
 import { OrderControls, CueFields, StepFields } from './step-fields.tsx'
@@ -346,14 +337,6 @@ function SelectedEntry({
     if (deck === null) changeStep({ ...step, cues: step.cues.with(cueIndex, next) })
     else onSplit(deck)
   }
-  const changeMission = (mission: LessonMission): void => {
-    // Start positions belong to a mission, so clear them when the mission changes.
-    const steps =
-      mission.missionId === plan.mission.missionId
-        ? plan.steps
-        : plan.steps.map(item => ({ ...item, cues: item.cues.map(old => withStartPosition(old, undefined)) }))
-    onChange({ ...draft, plan: { ...plan, mission, steps } })
-  }
   return (
     <section class="plan-step" ref={section}>
       <div class="plan-row">
@@ -369,41 +352,6 @@ function SelectedEntry({
       ) : (
         <CueFields key={`${stepIndex} ${cueIndex}`} cue={cue} missionId={plan.mission.missionId} onChange={changeCue} />
       )}
-      {(cue === undefined || !isOwnMaterial(cue)) && (
-        <>
-          <p class="plan-hint">{t.hint}</p>
-          {!lacksMission(plan.mission.missionId) && (
-            <details>
-              <summary>{t.missionSettings}</summary>
-              <MissionFields mission={plan.mission} onChange={changeMission} />
-            </details>
-          )}
-        </>
-      )}
     </section>
-  )
-}
-
-function MissionFields({ mission, onChange }: { mission: LessonMission; onChange(mission: LessonMission): void }) {
-  const change = (patch: Partial<LessonMission>): void => onChange({ ...mission, ...patch })
-  const { level, ...withoutLevel } = mission
-  return (
-    <div class="plan-row">
-      <SelectField
-        label={t.mission}
-        value={mission.missionId}
-        options={missionTopics.map(({ id }) => id)}
-        nameOf={missionName}
-        onChange={missionId => change({ missionId, faults: 'mission' })}
-      />
-      <SelectField
-        label={t.faults}
-        value={mission.faults}
-        options={LESSON_FAULTS}
-        nameOf={faults => texts.faults[faults]}
-        onChange={faults => change({ faults })}
-      />
-      <StoredLevelNotice level={level} onReset={() => onChange(withoutLevel)} />
-    </div>
   )
 }

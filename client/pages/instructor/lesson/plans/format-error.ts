@@ -19,6 +19,8 @@ function formatExpectation(expected: FieldConstraint): string {
       return t.oneOf({ values: expected.values.join(', ') })
     case 'distinct':
       return t.distinct
+    case 'faults':
+      return t.faults
     case 'absent':
       return t.absent({ name: expected.name })
   }
