@@ -4,7 +4,6 @@ export interface TimeBand {
   label: string
   fromMs: number
   toMs: number
-  kind: 'ran' | 'planned'
 }
 
 /** Width of a violation marker. */
@@ -15,9 +14,9 @@ const BAND_PX_MIN = 8
 
 /**
  * Puts each band in the first row in which it touches no earlier band. If there is none, an earlier band of the last
- * row grows to include it, and counts it in `more`. A band that can be edited is never included: it overlaps instead.
+ * row grows to include it, and counts it in `more`.
  */
-export function placeBands<B extends Pick<TimeBand, 'fromMs' | 'toMs'> & { edit?: unknown }>(
+export function placeBands<B extends Pick<TimeBand, 'fromMs' | 'toMs'>>(
   bands: readonly B[],
   msPerPx: number,
   rowsMax: number,
@@ -30,8 +29,7 @@ export function placeBands<B extends Pick<TimeBand, 'fromMs' | 'toMs'> & { edit?
     )
     const row = free === -1 ? Math.min(lastInRow.length, rowsMax - 1) : free
     const touched = free === -1 ? lastInRow[row] : undefined
-    if (touched === undefined || touched.band.edit !== undefined || band.edit !== undefined)
-      placed.push((lastInRow[row] = { band, row, toMs: band.toMs, more: 0 }))
+    if (touched === undefined) placed.push((lastInRow[row] = { band, row, toMs: band.toMs, more: 0 }))
     else Object.assign(touched, { toMs: Math.max(touched.toMs, band.toMs), more: touched.more + 1 })
   }
   return placed

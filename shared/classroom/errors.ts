@@ -135,6 +135,7 @@ export type ServerError =
   | { code: 'cluster-failed' }
   | { code: 'fault-not-found' }
   | { code: 'fault-ended' }
+  | { code: 'fault-not-coming' }
   | { code: 'fault-held' }
   | { code: 'fault-at-limit'; maxMs: number }
   | { code: 'too-many-active-faults'; max: number }

@@ -18,7 +18,8 @@ function nameStep(id: string, steps: readonly PlanStep[]): string {
   return step?.do === 'fault' ? texts.step({ fault: faultTitle(step.type), atMs: step.atMs }) : id
 }
 
-function describeCondition(when: PlanCondition, steps: readonly PlanStep[], mission: Mission | null): string {
+/** Says what a step of `steps` waits for, as the end of a sentence. */
+export function describeCondition(when: PlanCondition, steps: readonly PlanStep[], mission: Mission | null): string {
   if (when.kind === 'after') return texts.waits.after({ ms: when.ms, fault: nameStep(when.fault, steps) })
   if (when.kind === 'violation')
     return texts.waits.violation({ invariant: when.invariant && invariantName(mission, when.invariant) })

@@ -131,6 +131,8 @@ export type InstructorCommand =
   | { kind: 'halt'; cluster: number | null }
   /** Replaces the fault plan of the current round, which is how it is edited. Running faults continue. */
   | { kind: 'run-plan'; cluster: number | null; plan: FaultPlan }
+  /** Cancels a planned fault that has not started, and the steps that depend on it. */
+  | { kind: 'cancel-fault'; cluster: number | null; id: string }
   /** Resets all clocks, undoing the effects of clock faults that are no longer active. */
   | { kind: 'set-clocks'; cluster: number | null }
   | { kind: 'rename'; student: string; name: string }
@@ -308,6 +310,8 @@ export interface ActivePlan {
   fromMs: SimMs
   steps: readonly PlanStep[]
   seed: Seed | null
+  /** The ids of its faults that were cancelled. Absent if none was. */
+  cancelledIds?: readonly string[]
 }
 
 /** The response to `POST /api/classes` with `{ title, realNames?, key? }`, which creates a class. */

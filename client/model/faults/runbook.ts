@@ -7,7 +7,6 @@ import { faultLabel } from '#shared/describe/faults.ts'
 import type { MissionStep, PlannedFault } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Cue, Lesson } from '#shared/sim/model/view/screen.ts'
-import { sameJson } from '#shared/util/json.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { ObservedFault } from '../cluster/observed-faults.ts'
 
@@ -40,19 +39,10 @@ const cuedSteps = ({ cues, steps }: Runbook) =>
       : [],
   )
 
-/** The mission's own plan is the only one without a name. */
-const playsOwnPlan = (plans: readonly ActivePlan[]): boolean => plans.some(({ name }) => name === '')
+/** Returns the mission's own plan if it runs. It is the only one without a name. */
+const ownPlanOf = ({ plans }: PlayedFaults): ActivePlan | undefined => plans.find(({ name }) => name === '')
 
-/** Returns the plans that hold a copy of a step. Editing the timeline copies the pending steps to a new plan. */
-const plansWithCopy = (plans: readonly ActivePlan[], id: string, { type, params }: PlannedFault): ActivePlan[] =>
-  plans.filter(({ steps }) =>
-    steps.some(copy => copy.do === 'fault' && copy.id === id && copy.type === type && sameJson(copy.params, params)),
-  )
-
-function faultOfStep({ plans, faults }: PlayedFaults, id: string, step: PlannedFault) {
-  const ids = new Set([id, ...plansWithCopy(plans, id, step).map(({ name }) => `${name}.${id}`)])
-  return faults.find(fault => ids.has(fault.id))
-}
+const faultOfStep = ({ faults }: PlayedFaults, id: string) => faults.find(fault => fault.id === id)
 
 /** Without a leader, such a step hits a substitute, of which its cues are not true. */
 const selectsByLeader = ({ params }: PlannedFault): boolean =>
@@ -64,7 +54,7 @@ const selectsByLeader = ({ params }: PlannedFault): boolean =>
 export function reachedCues(runbook: Runbook, played: PlayedFaults): ReachedCue[] {
   const reached: ReachedCue[] = []
   for (const { step, id, start, end } of cuedSteps(runbook)) {
-    const fault = faultOfStep(played, id, step)
+    const fault = faultOfStep(played, id)
     if (fault === undefined || (selectsByLeader(step) && played.leaderlessFaults.has(fault.id))) continue
     const { type, startedMs, endedMs } = fault
     const isBack = played.faults.some(next => next.type === type && next.startedMs > startedMs && next.endedMs === null)
@@ -72,7 +62,7 @@ export function reachedCues(runbook: Runbook, played: PlayedFaults): ReachedCue[
     if (end && endedMs !== null) reached.push({ cue: end, atMs: endedMs, isTrue: !isBack })
   }
   const { opening } = runbook.cues
-  if (opening && (runbook.steps.length === 0 || playsOwnPlan(played.plans)))
+  if (opening && (runbook.steps.length === 0 || ownPlanOf(played) !== undefined))
     reached.unshift({ cue: opening, atMs: 0, isTrue: reached.length === 0 })
   return reached.toSorted((a, b) => a.atMs - b.atMs)
 }
@@ -88,11 +78,13 @@ export const currentCue = (runbook: Runbook, played: PlayedFaults): ReachedCue |
 export function questionTimeMs(runbook: Runbook, played: PlayedFaults, question: string): SimMs | null {
   const reached = reachedCues(runbook, played).find(({ cue }) => cue.question === question)
   if (reached !== undefined) return reached.atMs
+  const plan = ownPlanOf(played)
+  if (plan === undefined) return null
   const isToCome = cuedSteps(runbook).some(
-    ({ step, id, start, end }) =>
+    ({ id, start, end }) =>
       [start?.question, end?.question].includes(question) &&
-      (playsOwnPlan(played.plans) || plansWithCopy(played.plans, id, step).length > 0) &&
-      (faultOfStep(played, id, step)?.endedMs ?? null) === null,
+      plan.cancelledIds?.includes(id) !== true &&
+      (faultOfStep(played, id)?.endedMs ?? null) === null,
   )
   return isToCome ? Infinity : null
 }

@@ -142,7 +142,6 @@ export function RoundTimeline({ navigator }: { navigator: ReplayNavigator }) {
             label: describeRow(navigator, row).title,
             fromMs: row.atMs,
             toMs: row.endMs,
-            kind: 'ran' as const,
           }
         : [],
     )

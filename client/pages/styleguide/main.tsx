@@ -285,10 +285,9 @@ function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
             { atMs: 180_000, label: '3:00' },
           ]}
           bands={[
-            { key: 'a', label: 'loss 10%', fromMs: 40_000, toMs: 90_000, kind: 'ran' },
-            { key: 'b', label: 'partition', fromMs: 134_000, toMs: 180_000, kind: 'ran' },
-            { key: 'c', label: 'pause leader', fromMs: 200_000, toMs: 240_000, kind: 'planned' },
-            { key: 'd', label: 'crash E', fromMs: 150_000, toMs: 170_000, kind: 'ran' },
+            { key: 'a', label: 'loss 10%', fromMs: 40_000, toMs: 90_000 },
+            { key: 'b', label: 'partition', fromMs: 134_000, toMs: 180_000 },
+            { key: 'd', label: 'crash E', fromMs: 150_000, toMs: 170_000 },
           ]}
         />
       </div>

@@ -48,7 +48,16 @@ export async function extendRound(round: Round, commandId: IdempotencyKey): Prom
 type RoundCommandContext = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
 
 /** Commands that must not be observable from a student's page. */
-const HIDDEN_COMMANDS = ['fault', 'heal', 'heal-all', 'halt', 'run-plan', 'set-clocks', 'drop-message'] as const
+const HIDDEN_COMMANDS = [
+  'fault',
+  'heal',
+  'heal-all',
+  'halt',
+  'run-plan',
+  'cancel-fault',
+  'set-clocks',
+  'drop-message',
+] as const
 
 /** The commands that control a round's time. */
 type TimeCommandKind = 'pause' | 'resume' | 'speed' | 'step' | 'extend' | 'end'
@@ -106,6 +115,12 @@ async function dispatchRoundCommand(
       return null
     case 'run-plan':
       return replaceFaultPlan(round, targets, command.plan, commandId)
+    case 'cancel-fault': {
+      const affected = targets.filter(cluster => cluster.isPlanned(command.id))
+      if (affected.length === 0) return { code: 'fault-not-coming' }
+      await round.submit(affected, atMs => ({ kind: 'cancel-fault', atMs, id: command.id }), commandId)
+      return null
+    }
     case 'set-clocks':
       await round.submit(targets, atMs => ({ kind: 'set-clocks', atMs }), commandId)
       return null

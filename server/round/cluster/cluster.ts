@@ -240,6 +240,11 @@ export class Cluster {
     return this.#planned.started
   }
 
+  /** Returns whether a plan has yet to start the fault with this id. */
+  isPlanned(id: string): boolean {
+    return this.#planned.isPlanned(id)
+  }
+
   /**
    * The faults that will be running once the queued inputs have started and healed theirs. The second press of a double
    * click arrives before the first has been applied.
@@ -317,6 +322,7 @@ export class Cluster {
   #onFact(fact: Fact): void {
     this.footprint.take(fact)
     this.#leaders.onFact(fact)
+    this.#planned.onFact(fact)
     this.results.onFact(fact)
     if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#undisplayedSends.push(fact)
     this.#digests.check(fact.n, () => this.sim.digest())

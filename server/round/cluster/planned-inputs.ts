@@ -1,8 +1,9 @@
 import type { PlanInput, PlanContext } from '#shared/chaos/plan-runner.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { SimMs, Seed } from '#shared/sim/model/types.ts'
 import { isManualFault } from '#shared/chaos/manual-faults.ts'
-import { RunningPlan } from '#shared/chaos/plan-runner.ts'
+import { isPartition, RunningPlan } from '#shared/chaos/plan-runner.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 
@@ -39,6 +40,7 @@ export class PlannedInputs {
   #isEndPending = true
   /** The ids of the faults that the instructor started or extended. No plan ends them. */
   readonly #manualIds = new Set<string>()
+  #manualPartitionEndMs: SimMs | undefined
 
   constructor({ steps, name, seed }: InitialFaultPlan, durationMs: SimMs) {
     if (steps.length > 0) this.#start({ name, fromMs: 0, steps, seed })
@@ -91,12 +93,18 @@ export class PlannedInputs {
     const [next, ...later] = this.#repeated
     this.#repeated = later
     if (next === undefined) {
-      this.#due.push(...this.#plans.flatMap(plan => plan.poll({ ...context, manualIds: this.#manualIds })))
+      const manual = { manualIds: this.#manualIds, manualPartitionEndMs: this.#manualPartitionEndMs }
+      this.#due.push(...this.#plans.flatMap(plan => plan.poll({ ...context, ...manual })))
       return
     }
     this.#due.push(next)
     // After the last one, the plans are evaluated before it has been applied.
     for (const plan of this.#plans) plan.markApplied(next)
+  }
+
+  /** Returns whether a plan has yet to start the fault with this id. */
+  isPlanned(id: string): boolean {
+    return this.#plans.some(plan => plan.isPending(id))
   }
 
   /** Returns whether an input is due. */
@@ -139,6 +147,12 @@ export class PlannedInputs {
     else this.#due.push(input)
   }
 
+  /** Must be called for every fact. */
+  onFact(fact: Fact): void {
+    if (fact.kind === 'fault-ended' && isPartition(fact) && this.#manualIds.has(fact.fault))
+      this.#manualPartitionEndMs = fact.atMs
+  }
+
   /** Must be called for every applied input, whether it was planned or came from a user. */
   onApplied(input: Input): void {
     for (const plan of this.#plans) plan.markApplied(input)
@@ -146,6 +160,11 @@ export class PlannedInputs {
     if (input.kind === 'extend') this.#durationMs = Math.max(this.#durationMs, input.toMs)
     if (input.kind === 'extend-fault' || (input.kind === 'fault' && isManualFault(input.id)))
       this.#manualIds.add(input.id)
+    if (input.kind === 'cancel-fault')
+      this.#started = this.#started.map((plan, index) => ({
+        ...plan,
+        cancelledIds: [...(this.#plans[index]?.cancelledIds ?? [])],
+      }))
     const step = stepOf(input)
     if (step !== undefined) this.#due = this.#due.filter(dueInput => stepOf(dueInput) !== step)
     // A halt or a replacing plan also drops the faults that fell due while it was being persisted.

@@ -70,7 +70,7 @@ describe('the instructor page', () => {
     handlers.clusterResult!({ cluster: 0, result: INITIAL_RESULT, incidents: [incidentAt(1_000)] })
     handlers.looked!({ cluster: 0, seat: 0, snapshot: self })
     handlers.recordings!(recordings)
-    round.value!.selectedStep.value = 2
+    round.value!.selected.value = 2
     return { lobbyRound, handlers, round }
   }
 
@@ -80,10 +80,10 @@ describe('the instructor page', () => {
     expect(round.value).toBeNull()
     const { instructorView } = messagesOf(2, second)
     handlers.instructorView!(instructorView)
-    const { mission, classView, recordings, inspectedNode, selectedStep } = round.value!
+    const { mission, classView, recordings, inspectedNode, selected } = round.value!
     expect([mission.id, classView.value?.mission.id]).toEqual([second, second])
     expect(classView.value?.clusters).toMatchObject([{ incidents: [], badges: instructorView.clusters[0]!.badges }])
-    expect([recordings.value, inspectedNode.value, selectedStep.value]).toEqual([null, null, null])
+    expect([recordings.value, inspectedNode.value, selected.value]).toEqual([null, null, 0])
   })
 
   test('withholds a round until the lobby names it, and misses none of its messages', () => {
@@ -99,7 +99,7 @@ describe('the instructor page', () => {
   test('retains its round when it reconnects', () => {
     const { handlers, round } = afterRound('paxos')
     handlers.instructorView!(messagesOf(1, 'paxos').instructorView)
-    expect(round.value?.selectedStep.value).toBe(2)
+    expect(round.value?.selected.value).toBe(2)
   })
 
   test("ignores a node's state that was requested in the round before", () => {

@@ -10,7 +10,7 @@ import { TestClock } from '../../server/harness/clock.ts'
 import { drawPartition, setUpApp } from '../browser.ts'
 import { clickOnStage, locateOnStage } from '../stage-steps.ts'
 import { openPausedRound } from './paused-round.ts'
-import { openFault, showSection } from './round-steps.ts'
+import { openFault } from './round-steps.ts'
 
 /**
  * Two screenshots of the same paused stage differ by fewer pixels than this. A highlighted node differs by many more.
@@ -119,23 +119,5 @@ describe.skipIf(isMissing('chromium'))('the mouse in the instructor view', () =>
     await page.mouse.move(stage.x + 4, stage.y + 120)
     await page.mouse.up()
     await page.getByText(viewText.cut.separatesNothing).waitFor()
-  })
-
-  test('drags a planned fault, which keeps the focus through edits by keyboard', async () => {
-    const { page } = await openPausedRound(app, { hasFaultPlan: true })
-    await showSection(page, 'faults')
-    const planned = page.locator('.band-edit')
-    const { x, y, width } = (await planned.nth(2).boundingBox())!
-    await page.mouse.move(x + width / 2, y + 6)
-    await page.mouse.down()
-    await page.mouse.move(x + width / 2 + 20, y + 8, { steps: 4 })
-    await page.mouse.up()
-    await expect.poll(async () => Math.abs((await planned.nth(2).boundingBox())!.x - x - 20)).toBeLessThan(3)
-    await planned.nth(2).press('Delete')
-    await expect.poll(() => planned.count()).toBe(2)
-    const focusedX = async () => (await page.locator('.band-edit:focus').boundingBox())!.x
-    const before = await focusedX()
-    for (const key of ['Enter', 'Shift+ArrowLeft', 'Shift+ArrowLeft']) await page.keyboard.press(key)
-    await expect.poll(focusedX).toBeLessThan(before - 7)
   })
 })

@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { parsePlan } from '#shared/chaos/validate-plan.ts'
-import { formatClock } from '#shared/i18n/format.ts'
-import { missions } from '#shared/missions/index.ts'
+import { encodePlan } from '#shared/chaos/plan.ts'
 import { texts as commonText } from '#text/common'
 import { texts as effectText } from '#text/fault-effects'
 import { texts as faultText } from '#text/faults'
@@ -204,18 +202,8 @@ describe('injecting faults', () => {
     const expectCount = (view: Tab, selector: string, count: number) =>
       expect.poll(() => view.all(selector).length).toBe(count)
 
-    test('is saved as a file, refused with the place of an error, and chosen for another class', async () => {
-      const { view } = await openFaults(6)
-      await openFault(view, 'crash')
-      await view.click('button', crash.presets.minority)
-      await view.find('.fault-chip', crash.title)
-      const file = await view.download(texts.plans.saveLong)
-      expect(file.name).toBe('distributed-systems-round-1-heron.plan.json')
-      expect(parsePlan(missions, await file.text())).toMatchObject({
-        ok: true,
-        plan: { missionId: 'election', steps: [{ type: 'crash', durationMs: 30_000 }] },
-      })
-
+    test('from a file is refused with the place of an error, or chosen', async () => {
+      const file = new File([encodePlan(makePlan([partitionStep(0, { durationMs: 30_000 })]))], 'plan.json')
       const other = await openClass(site)
       await other.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 })
       const lobby = await other.openView()
@@ -228,30 +216,13 @@ describe('injecting faults', () => {
       await other.instructor.first('plan', ({ plan }) => plan?.steps.length === 1)
     })
 
-    test('has its steps moved, removed, added and restored, and stays edited after a reload', async () => {
-      const { view, instructor } = await openPausedRound(site, 0, 'heartbeat', true)
-      await showSection(view, 'faults')
-      await expectCount(view, '.band-edit', 4)
-      view.all(`.band-edit[title*="${partition.title}"]`)[0]!.focus()
-      await view.press('{Enter}')
-      const at = (clock: string): string => texts.plans.edit.at({ what: partition.title, clock })
-      const [, minute, second] = new RegExp(at('(\\d):(\\d\\d)')).exec(view.text())!
-      const atMs = (60 * Number(minute) + Number(second)) * 1_000
-      await view.press('{Shift>}{ArrowLeft}{ArrowLeft}{/Shift}')
-      await view.waitForText(at(formatClock(atMs - 20_000, 'm:ss')))
-      await view.click('button', texts.plans.edit.later)
-      await view.waitForText(at(formatClock(atMs - 10_000, 'm:ss')))
-      await view.click('button', texts.plans.edit.remove)
-      await expectCount(view, '.band-edit', 3)
-      await view.click('button', texts.plans.edit.undo)
-      await expectCount(view, '.band-edit', 4)
-      await openFault(view, 'latency')
-      await view.select(viewText.faults.when, '120000')
-      await view.click('button', viewText.faults.start)
-      await instructor.first('plans', ({ plans }) => JSON.stringify(plans).includes('"latency"'))
+    test('lists its coming faults, and one that is cancelled stays so after a reload', async () => {
+      const { view } = await openPausedRound(site, 0, 'heartbeat', true)
+      await view.find('.coming-faults summary', viewText.coming.title({ count: 4 }))
+      await view.user.click(await view.find('.coming-faults li button'))
+      await expectCount(view, '.coming-faults li', 3)
       await view.reload()
-      await showSection(view, 'faults')
-      await expectCount(view, '.band-edit', 5)
+      await expectCount(view, '.coming-faults li', 3)
     })
 
     test('opens from a link of version 1.1', async () => {
@@ -278,21 +249,22 @@ describe('injecting faults', () => {
       await view.click('radio', texts.setup.who.random)
       await view.findByRole('radio', { name: texts.setup.who.random, checked: true })
       for (const name of [lessonPlanText.next.brief, lessonPlanText.next.start]) await view.click('button', name)
-      await showSection(view, 'faults')
-      await expect.poll(() => view.all('.band-planned').length).toBeGreaterThan(5)
+      await showSection(view, 'invariants')
+      await expect.poll(() => view.all('.coming-faults li').length).toBeGreaterThan(5)
       await site.clock.advanceUntil('a fault', () => startedFaults(instructor)[0])
       await command({ kind: 'pause' })
       // The server decides which plan runs, whatever this browser has stored.
       view.profile.localStorage.setItem('netsplit-host-plan', 'off')
       await view.reload()
+      await showSection(view, 'invariants')
+      await expect.poll(() => view.all('.coming-faults li').length).toBeGreaterThan(2)
       await showSection(view, 'faults')
-      await expect.poll(() => view.all('.band-planned').length).toBeGreaterThan(2)
-      await view.click('button', texts.plans.cancel({ where: 'Heron' }))
-      await expectCount(view, '.band-planned', 0)
+      await view.click('button', viewText.coming.cancelAll({ where: 'Heron' }))
+      await view.waitForText(activeIn('Heron', 0))
       await view.reload()
-      await showSection(view, 'faults')
-      await view.find('.band-ran')
-      expect(view.all('.band-planned')).toEqual([])
+      await showSection(view, 'invariants')
+      await view.find('.fault-effects')
+      expect(view.all('.coming-faults')).toEqual([])
     })
   })
 })

@@ -175,6 +175,62 @@ test.each([false, true])(
   },
 )
 
+/** Starts a paused round of two clusters with a plan. `resume` goes on, after a restart of the server if asked. */
+async function startPlannedRound(steps: Parameters<typeof makePlan>[0]) {
+  const server = await startHeldServer()
+  const { opened, instructor } = await createTestClass(server.url, 6)
+  await expectOk(instructor.command({ kind: 'plan', plan: makePlan(steps) }))
+  await startRound(instructor, 3, true)
+  const resume = async (restarts: boolean) => {
+    await expectOk(instructor.command({ kind: 'pause' }))
+    if (restarts) await server.restart()
+    const page = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
+    await page.first('instructorView')
+    await expectOk(page.command({ kind: 'resume' }))
+    return page
+  }
+  return { server, instructor, resume }
+}
+
+test.each([false, true])(
+  "a planned partition that is due just after the instructor's has ended waits too (restart: %s)",
+  async restarts => {
+    const { server, instructor, resume } = await startPlannedRound([partitionStep(14_000)])
+    await server.apply(instructor.command({ ...PARTITION, durationMs: 5_000 }))
+    await server.clock.advanceUntil('its end', () => endedFaultIds(instructor)[0])
+    const page = await resume(restarts)
+    const planned = await server.clock.advanceUntil('the planned partition', () => startedFaults(page)[1])
+    const gapMs = planned.atMs - startedFaults(page)[0]!.endsAtMs!
+    expect(gapMs).toBeGreaterThanOrEqual(DEFERRAL_MS)
+    expect(gapMs).toBeLessThanOrEqual(DEFERRAL_MS + POLL_INTERVAL_MS)
+  },
+)
+
+describe('cancelling a coming fault', () => {
+  const steps = [partitionStep(10_000, { id: 'first' }), partitionStep(12_000, { id: 'second' })]
+  const CANCEL = { kind: 'cancel-fault', cluster: 0, id: 'own.first' } as const
+
+  test.each([false, true])(
+    'spares the chosen cluster, and keeps the rest of the plan (restart: %s)',
+    async restarts => {
+      const { server, instructor, resume } = await startPlannedRound(steps)
+      await server.apply(instructor.command(CANCEL))
+      const page = await resume(restarts)
+      await server.clock.advanceUntil('the second', () => startedFaults(page, 0)[0] && startedFaults(page, 1)[1])
+      expect([0, 1].map(cluster => startedFaults(page, cluster).map(({ fault }) => fault))).toEqual([
+        ['own.second'],
+        ['own.first', 'own.second'],
+      ])
+    },
+  )
+
+  test('is refused the second time', async () => {
+    const { server, instructor } = await startPlannedRound(steps)
+    await server.apply(instructor.command(CANCEL))
+    expect(await instructor.command(CANCEL)).toEqual({ ok: false, reason: textOf({ code: 'fault-not-coming' }) })
+  })
+})
+
 describe('healing', () => {
   test("all faults keeps the plan's adversary and its later faults", async () => {
     const server = await startHeldServer()

@@ -54,9 +54,9 @@ describe('netsplit plan', () => {
       'Whoever leads (election), 3 steps, a new seed in each round',
       '',
       'at       step   lasts',
-      '00:01.0  cut    20 s          A partition separates the leader from the rest. Waits: when there has been a leader for 5 s.',
-      '00:02.0  plan2  until healed  Of the messages from all nodes to half of the others, 20% are dropped. Waits: 2.5 s after the end of cut.',
-      '03:00.0  plan0  -             All faults end.',
+      '00:01.0  cut    20 s          A partition separates the leader from the rest. It starts once a node has led for 5 s.',
+      '00:02.0  plan2  until healed  Of the messages from all nodes to half of the others, 20% are dropped. It starts 2.5 s after the end of “Partition” at 0:01.',
+      '03:00.0  plan0  -             The planned faults end.',
       '',
     ])
   })

@@ -342,3 +342,35 @@ describe('a plan restored from a recording', { tags: 'slow' }, () => {
     expect(differing).toBeGreaterThan(5)
   })
 })
+
+describe("a step that names another's nodes", () => {
+  const split = partitionAt(5_000, { id: 'split', params: { side: ['leaders-minority'] } })
+  const crash = partitionAt(1_000, { id: 'crash', type: 'crash', params: { nodes: ['split.side'] } })
+  const nodesOf = (inputs: readonly PlanInput[]) =>
+    inputs.map(input => input.kind === 'fault' && Object.values(input.params!).join())
+
+  test('waits for that step, and hits the same nodes under another leader', () => {
+    const inputs = play(new RunningPlan([split, crash]), 9_000, { leader: atMs => (atMs <= 5_000 ? 'B' : 'E') })
+    expect(startTimes(inputs).map(([id]) => id)).toEqual(['split', 'crash'])
+    expect(nodesOf(inputs)[1]).toBe(nodesOf(inputs)[0])
+  })
+
+  test('finds them in the recording after a restart', () => {
+    const plan = new RunningPlan([split, crash], { name: 'own' })
+    plan.markApplied({
+      kind: 'fault',
+      atMs: 0,
+      id: 'own.split',
+      type: 'partition',
+      params: { side: ['D'] },
+      durationMs: 1,
+    })
+    expect(nodesOf(play(plan, 9_000))).toEqual(['D'])
+  })
+
+  test('is cancelled with that step, unlike the other steps', () => {
+    const plan = new RunningPlan([split, crash, partitionAt(8_000, { id: 'other' })])
+    plan.markApplied({ kind: 'cancel-fault', atMs: 0, id: 'split' })
+    expect([plan.cancelledIds, startTimes(play(plan, 9_000))]).toEqual([['split', 'crash'], [['other', 8_000]]])
+  })
+})

@@ -263,7 +263,7 @@ describe('plan errors name the offending path', () => {
     [
       'an unknown word',
       step({ params: { ...lossy.params, from: ['all', 'chef'] } }),
-      /^steps\[1\]\.params\.from\[1\] must be a node or one of leader, .+, not "chef"\.$/,
+      /^steps\[1\]\.params\.from\[1\] must be a node, .+, or one of leader, .+, not "chef"\.$/,
     ],
     [
       'a word where a list of them is expected',
@@ -278,7 +278,7 @@ describe('plan errors name the offending path', () => {
     [
       'an unknown word for one node',
       { ...plan, steps: [{ ...partitionStep, type: 'bridge', params: { bridge: 'chef', side: ['A'] } }] },
-      /^steps\[0\]\.params\.bridge must be a node or one of leader, .+, not "chef"\.$/,
+      /^steps\[0\]\.params\.bridge must be a node, .+, or one of leader, .+, not "chef"\.$/,
     ],
     [
       'parameters that do not go together',

@@ -8,7 +8,7 @@ import { Button, Icon, SelectField } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { subscribeToClusters } from '../state/session.ts'
+import { requireRound, subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
 import {
   DELAY_MS,
@@ -28,7 +28,9 @@ import {
   faults,
 } from './fault-commands.ts'
 import type { FaultRequest } from './fault-commands.ts'
-import { describeCondition, upcomingSteps } from './plan-draft.ts'
+import { comingFaultsOf } from './coming-faults.tsx'
+import { isPartition } from '#shared/chaos/plan-runner.ts'
+import { describeCondition } from '#shared/describe/plan-steps.ts'
 import { groupByFaultGroup, disallowedReason, formatFaultDuration } from '../../../model/faults/form.ts'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
@@ -153,14 +155,15 @@ export function HealAllButton({
 
 function NextPresetFault({ session, lobby, cluster }: ClusterProps) {
   subscribeToClusters(session)
-  const next = upcomingSteps({ session, lobby, cluster }).find(({ step }) => step.do === 'fault')
-  if (next?.step.do !== 'fault') return null
+  const [next] = comingFaultsOf({ lobby, cluster })
+  if (next === undefined) return null
   const remainingMs = next.atMs - cluster.clock.at(classTimeMs())
-  const { type, when } = next.step
+  const { when } = next.step
   const awaitsPartition =
-    type === 'partition' &&
-    runningFaultsOf(cluster).some(other => other.type === type && (other.endsAtMs ?? Infinity) > next.atMs)
-  const whenDue = when === undefined ? texts.shortly : describeCondition(when)
+    isPartition(next.step) &&
+    runningFaultsOf(cluster).some(other => isPartition(other) && (other.endsAtMs ?? Infinity) > next.atMs)
+  const whenDue =
+    when === undefined ? texts.shortly : describeCondition(when, next.steps, requireRound(session).mission)
   const countdown = remainingMs > 0 ? texts.inTime({ clock: formatDuration(remainingMs) }) : whenDue
   const timing = awaitsPartition ? texts.afterThisOne : countdown
   return <p class="next-fault">{texts.nextPreset({ fault: faultLabel(next.step).toLowerCase(), timing })}</p>

@@ -27,15 +27,7 @@ import {
 import { FaultParameterField } from '../../../components/fault-fields.tsx'
 import { requireRound, subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
-import { signal } from '@preact/signals'
-import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
-import { scheduleFault } from './plan-draft.ts'
-import { formatDuration } from '#shared/i18n/format.ts'
-
-/** Selectable start delays. A delayed fault is added to the plan and appears on the timeline. */
-const START_DELAYS_MS: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
-const startDelayMs = signal(0)
 
 interface FaultFormProps extends ClusterProps {
   type: string
@@ -45,7 +37,7 @@ interface FaultFormProps extends ClusterProps {
 }
 
 /** Form for one fault: one-click presets, parameter fields, and a preview of the effect. */
-export function FaultForm({ session, lobby, type, mission, cluster, onBack, onDone }: FaultFormProps) {
+export function FaultForm({ session, type, mission, cluster, onBack, onDone }: FaultFormProps) {
   const fault = faults[type] ?? fail(`unknown fault ${type}`)
   const form = useRef<HTMLFormElement>(null)
   useKeyboardFocus(form, 'button')
@@ -75,17 +67,6 @@ export function FaultForm({ session, lobby, type, mission, cluster, onBack, onDo
   useStageHighlight(preview.refusal === null ? preview.aim : null)
   const start = async (chosen: FaultParams, ms: number | null): Promise<void> => {
     const params = keepValidTargets(fault, chosen, cluster.nodes)
-    const delayMs = startDelayMs.value
-    if (delayMs > 0) {
-      scheduleFault(
-        { session, lobby, cluster },
-        { do: 'fault', atMs: 0, type, params: { ...params } as PlannedFault['params'], durationMs: ms },
-        delayMs,
-      )
-      startDelayMs.value = 0
-      onDone()
-      return
-    }
     if (await startFault(session, cluster, { type, params, durationMs: ms })) onDone()
   }
   return (
@@ -163,14 +144,6 @@ export function FaultForm({ session, lobby, type, mission, cluster, onBack, onDo
             />
           </label>
         )}
-        <Select
-          class="palette-when"
-          label={texts.faults.when}
-          value={startDelayMs.value}
-          options={START_DELAYS_MS}
-          nameOf={ms => (ms === 0 ? texts.faults.now : texts.faults.inTime({ clock: formatDuration(ms) }))}
-          onChange={ms => (startDelayMs.value = ms)}
-        />
         <Button type="submit" disabledReason={refusal}>
           {texts.faults.start}
         </Button>

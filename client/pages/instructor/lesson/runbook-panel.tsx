@@ -1,4 +1,5 @@
-import { faultLabel } from '#shared/describe/faults.ts'
+import { describeStep } from '#shared/describe/plan-steps.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { currentFaultsOf } from '#shared/lesson/plans/rounds.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
@@ -7,8 +8,6 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { currentCue, plannedCues, questionTimeMs, reachedCues } from '../../../model/faults/runbook.ts'
 import type { PlayedFaults, Runbook } from '../../../model/faults/runbook.ts'
 import { texts } from '#text/lesson-controls'
-import { upcomingSteps } from '../faults/plan-draft.ts'
-import { describeCondition } from '../faults/plan-draft.ts'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { selectedCluster, subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
@@ -27,20 +26,18 @@ function runsFaultPlan(session: InstructorSession): boolean {
   return running === null ? shouldAutoRunPlan.value : currentFaultsOf(running) !== 'none'
 }
 
-/** Lists the faults of a plan with their times. */
-function PresetFaults({ title, steps }: { title: string; steps: readonly { step: PlanStep; atMs: number }[] }) {
-  const faults = steps.flatMap(({ step, atMs }) => (step.do === 'fault' ? [{ ...step, atMs }] : []))
+/** Lists the faults of a plan that start before `endMs`, with their times. */
+function PlannedFaults({ steps, mission, endMs }: { steps: readonly PlanStep[]; mission: Mission; endMs: number }) {
+  const faults = steps.filter(step => step.do === 'fault' && step.atMs < endMs)
   if (faults.length === 0) return null
   return (
-    <section class="runbook-list" aria-label={title}>
-      <h2 class="frame-label">{title}</h2>
+    <section class="runbook-list" aria-label={texts.presetFaults}>
+      <h2 class="frame-label">{texts.presetFaults}</h2>
       <ol>
-        {faults.map(({ type, params, atMs, when }, index) => (
+        {faults.map((step, index) => (
           <li key={index}>
-            <time class="mono">{formatClock(atMs, 'm:ss')}</time>
-            <p>
-              {faultLabel({ type, params })} {when !== undefined && describeCondition(when)}
-            </p>
+            <time class="mono">{formatClock(step.atMs, 'm:ss')}</time>
+            <p>{describeStep(step, steps, mission)}</p>
           </li>
         ))}
       </ol>
@@ -82,13 +79,10 @@ export function currentRunbookState(session: InstructorSession, lobby: LobbyView
   }
 }
 
-const NEXT_STEPS_SHOWN = 3
-
-/** Shows what to say and ask at this point in the round, and the faults that are planned next. */
+/** Shows what to say and ask at this point in the round. */
 export function RunbookPanel({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster | null }) {
   subscribeToClusters(session)
   const { cue } = currentRunbookState(session, lobby, cluster)
-  const upcoming = cluster === null ? [] : upcomingSteps({ session, lobby, cluster })
   return (
     <div class="runbook">
       <h2 class="frame-label">{texts.runbook}</h2>
@@ -101,7 +95,6 @@ export function RunbookPanel({ session, lobby, cluster }: SessionProps & { clust
           <TableBody rows={cue.table.rows} />
         </table>
       )}
-      <PresetFaults title={texts.nextPresetFaults} steps={upcoming.slice(0, NEXT_STEPS_SHOWN)} />
     </div>
   )
 }
@@ -116,9 +109,7 @@ export function RunbookList({ session }: { session: InstructorSession }) {
   const plan = session.plan.value
   if (plan !== null) {
     const steps = expandChosenPlan(plan, mission, nodeCountOf(mission, lobby.clusterSize), endMs)
-      .filter(({ atMs }) => atMs < endMs)
-      .map(step => ({ step, atMs: step.atMs }))
-    return <PresetFaults title={texts.presetFaults} steps={steps} />
+    return <PlannedFaults steps={steps} mission={mission} endMs={endMs} />
   }
   const planned = plannedCues(runbookOf(session, lobby), endMs)
   if (planned.length === 0) return null

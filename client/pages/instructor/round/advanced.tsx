@@ -7,7 +7,7 @@ import { texts } from '#text/instructor-view'
 import { formatServedCounts, formatVerdict } from '#shared/describe/results.ts'
 import { texts as resultText } from '#text/results'
 import { ClassActions } from '../class/class-actions.tsx'
-import { ActiveFaults, FaultTimeline } from '../faults/timeline.tsx'
+import { ActiveFaults } from '../faults/active-faults.tsx'
 import { RunbookPanel } from '../lesson/runbook-panel.tsx'
 import { LessonStrip, ShortenControls } from '../lesson/strip.tsx'
 import type { ClusterProps } from '../state/session.ts'
@@ -75,12 +75,7 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
   const running = session.runningPlan.value
   switch (section) {
     case 'faults':
-      return (
-        <>
-          <FaultTimeline session={session} lobby={lobby} cluster={cluster} />
-          <ActiveFaults session={session} cluster={cluster} />
-        </>
-      )
+      return <ActiveFaults session={session} lobby={lobby} cluster={cluster} />
     case 'metrics':
       return (
         <>

@@ -16,6 +16,7 @@ import { VERDICT_ICONS } from '../../../components/verdict-icons.ts'
 import { formatInvariantStatus } from '../../../model/cluster/format-metric.ts'
 import type { InvariantStatusView } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
+import { ComingFaults } from '../faults/coming-faults.tsx'
 import { subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
 import { FaultEffectList, listFaults } from './fault-effects.tsx'
@@ -35,8 +36,8 @@ export interface SafetyPanelProps extends ClusterProps {
   isCovered: boolean
 }
 
-/** Shows the selected cluster's incident, the effects of its faults, its invariants and its availability. */
-export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPanelProps) {
+/** Shows the selected cluster's incident, its past and coming faults, its invariants and its availability. */
+export function SafetyPanel({ session, lobby, cluster, mission, isCovered }: SafetyPanelProps) {
   subscribeToClusters(session)
   const nowMs = cluster.clock.at(classTimeMs())
   const { shownIncident, incidents } = cluster
@@ -113,6 +114,7 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
         </button>
       )}
       <FaultEffectList title={texts.faults} faults={faults.current} cluster={cluster} mission={mission} />
+      <ComingFaults session={session} lobby={lobby} cluster={cluster} />
       {list(
         texts.invariants,
         statuses.filter(item => !isLiveness(item)),

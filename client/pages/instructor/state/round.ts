@@ -3,8 +3,7 @@
 
 import { batch, computed, signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import type { PendingStep } from '../../../model/faults/plan-edit.ts'
-import type { ActivePlan, IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
+import type { IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { guardedEffect } from '../../../boot/report-errors.ts'
 import type { MessageHandlers } from '../../../room/connection.ts'
@@ -14,24 +13,6 @@ import type { InstructorModel } from '../../../model/cluster/instructor-model.ts
 import type { FormValues } from '../../../model/faults/form.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
-
-/** The steps of a cluster's fault plan that had not started at the round time `atMs`. */
-interface PlanVersion {
-  cluster: number
-  upcoming: readonly PendingStep[]
-  atMs: number
-}
-
-/** An edit of a fault plan, which the page shows before the server has applied it. */
-export interface PlanDraft extends PlanVersion {
-  /**
-   * The server's fault plans when the draft was made or acknowledged. Once the server has acknowledged the draft, it is
-   * ignored as soon as these plans change.
-   */
-  basePlans: readonly ActivePlan[]
-  /** Whether the draft is unsent or unacknowledged. Updates caused by earlier edits do not replace a pending draft. */
-  isPending: boolean
-}
 
 /** Owns a round's mission and all state that depends on it. The next round gets a new object. */
 export class InstructorRound {
@@ -49,11 +30,6 @@ export class InstructorRound {
   readonly selected = signal(0)
   /** The settings last chosen in the fault form, by fault type. A null duration means until healed. */
   readonly faultSettings = signal<{ readonly [type: string]: { values: FormValues; durationMs: number | null } }>({})
-  readonly planDraft = signal<PlanDraft | null>(null)
-  /** The fault plan before each edit. */
-  readonly undoStack = signal<readonly PlanVersion[]>([])
-  /** Index of the selected step among the upcoming steps. */
-  readonly selectedStep = signal<number | null>(null)
 
   constructor(number: number, mission: Mission) {
     this.number = number

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { pendingSteps, pendingStepsToPlan } from '#client/model/faults/plan-edit.ts'
 import { currentCue, plannedCues, questionTimeMs } from '#client/model/faults/runbook.ts'
 import type { PlayedFaults, Runbook } from '#client/model/faults/runbook.ts'
 import { jitterSteps } from '#shared/chaos/mission-plan.ts'
@@ -21,7 +20,6 @@ const runbook: Runbook = {
   ]),
 }
 const own = { name: '', fromMs: 0, seed: null, steps: jitterSteps(runbook.steps, 1) }
-const edited = { ...own, name: 'p1', steps: pendingStepsToPlan('', pendingSteps([own], [], 0, END_MS), [], 0).steps }
 const other = { ...own, name: 'p1', steps: [{ ...partitionBetween(10_000, 60_000, 'half'), id: 'plan0' }] }
 
 const partition = (id: string, startedMs = 14_000, endedMs: number | null = null) => ({
@@ -51,7 +49,6 @@ describe('currentCue', () => {
     ['none', 'during a manual partition after the heal', { faults: [healed, partition('h1', 70_000)] }],
     ['none', 'after a halt', { plans: [] }],
     ['none', 'under another plan with a similar step', { plans: [other], faults: [partition('p1.plan0')] }],
-    ['cut', 'after an edit of the timeline', { plans: [edited], faults: [partition('p1.plan0')] }],
     ['opening', 'if there was no leader to cut off', { faults: [healed], leaderlessFaults: new Set(['plan0']) }],
     ['crash', 'even if nobody led', { faults: [crash(null)], leaderlessFaults: new Set(['plan1']) }],
   ])('is %s %s', (text, _, change) => expect(currentCue(runbook, played(change))?.cue.text ?? 'none').toBe(text))
@@ -63,6 +60,7 @@ describe('currentCue', () => {
 test.each<[string, Partial<PlayedFaults>, number | null]>([
   ['is still to come while its step waits', {}, Infinity],
   ['came up when its first fault really started', { faults: [healed, partition('plan0-2', 310_000)] }, 14_000],
+  ['never comes up if its faults are cancelled', { plans: [{ ...own, cancelledIds: ['plan0', 'plan0-2'] }] }, null],
   ['never comes up under another plan', { plans: [other] }, null],
 ])('a question %s', (_, change, atMs) => expect(questionTimeMs(runbook, played(change), 'Why?')).toBe(atMs))
 
