@@ -12,6 +12,7 @@ import type { OptionsOf } from './options.ts'
 import { formatInteger } from './print.ts'
 import { MINUTES_MAX } from './sim-request.ts'
 import type { SimRequest } from './sim-request.ts'
+import { findUnknownSwitch, SWITCH_FLAGS, switchesToParameters } from './switches.ts'
 import { parseChoice, parseInteger, UsageError } from './usage.ts'
 import { levelOfStage } from '#shared/sim/model/stages.ts'
 
@@ -91,6 +92,8 @@ export const declareSim = (command: Command) =>
       ).choices(STAGES),
     )
     .option('--cooperative', 'with --stage, the setup of a cluster in which several students play')
+    .option(SWITCH_FLAGS.preVote, 'in replicated-log: a node starts an election only if a majority would vote for it')
+    .option(SWITCH_FLAGS.checkQuorum, 'in replicated-log: a leader steps down if it stops hearing from a majority')
     .addOption(
       new Option('--level <level>', "help level, which sets the mission's pace; L2, or L3 in a challenge").choices(
         LEVELS,
@@ -146,6 +149,11 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
         : `--cooperative needs --stage ${stages.join(' or ')}.`,
     )
   }
+  const unknownSwitch = findUnknownSwitch(mission, options)
+  if (unknownSwitch !== undefined)
+    throw new UsageError(
+      `${SWITCH_FLAGS[unknownSwitch]} needs --mission replicated-log: ${mission.id} has no such switch.`,
+    )
   const known = ['good', ...Object.keys(mission.protocol.misconceptions)]
   const named = parseChoice('rules', options.rules, [...known, 'all'])
   const rules = named === 'all' ? known : [named]
@@ -176,6 +184,7 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
       ...(stage && { stage }),
       ...(options.cooperative && { isCooperative: true }),
       ...(position === undefined ? {} : { position }),
+      ...switchesToParameters(options),
       rules: rules[0] ?? 'good',
       chaos: parseChaosOption(options.chaos, { mission, nodes, position: position ?? null }),
     },

@@ -1,3 +1,4 @@
+import { switchesOn } from '#shared/describe/parameters.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
@@ -5,6 +6,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { COMMAND, IS_WINDOWS } from '../infra/invocation.ts'
 import { formatCount } from './print.ts'
+import { SWITCH_FLAGS, switchNamesOf } from './switches.ts'
 
 /** Maximum length of a round, in simulated minutes. */
 export const MINUTES_MAX = 60
@@ -48,12 +50,14 @@ export function headlessOptionsForRules({ mission, plan, rules: all }: SimReques
 export function reproductionCommand(request: SimRequest, seed: number, rules = request.plan.rules): string {
   const { mission, minutes, chaos } = request
   const plan = headlessOptionsForRules(request, rules)
-  return `${COMMAND} sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.stage === undefined ? '' : ` --stage ${plan.stage}`}${plan.isCooperative ? ' --cooperative' : ''}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
+  const switches = switchNamesOf(plan.parameters).map(name => ` ${SWITCH_FLAGS[name]}`)
+  return `${COMMAND} sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.stage === undefined ? '' : ` --stage ${plan.stage}`}${plan.isCooperative ? ' --cooperative' : ''}${plan.position === undefined ? '' : ` --position ${plan.position}`}${switches.join('')}`
 }
 
 /** Summarises the options in one line. */
 export function summarizeSimRequest({ mission, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
-  return `${topicHeading(mission.id).name} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}${plan.stage === undefined ? '' : `, stage ${plan.stage}`}${plan.isCooperative ? ', cooperative' : ''}`
+  const switches = switchesOn(mission, plan.parameters).map(({ label }) => `, ${label}`)
+  return `${topicHeading(mission.id).name} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}${plan.stage === undefined ? '' : `, stage ${plan.stage}`}${plan.isCooperative ? ', cooperative' : ''}${switches.join('')}`
 }
 
 /**

@@ -9,6 +9,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import { describeFault, describeFaultRefusal, faultTitle } from './faults.ts'
 import { isCardNote, isWait } from '../sim/model/wait.ts'
 import { describeRefusal } from './refusals.ts'
+import { formatParameters } from './parameters.ts'
 
 /** Returns the name that a message has on all screens. */
 export function messageName(mission: Mission | null, body: FactOf<'sent'>['body']): string {
@@ -16,12 +17,6 @@ export function messageName(mission: Mission | null, body: FactOf<'sent'>['body'
   if (spec === undefined) return body.kind
   return spec.isHollow?.(body) ? (spec.hollowLabel ?? spec.label) : spec.label
 }
-
-/** Formats cluster-wide parameters as a list of labels and values. */
-export const formatParameters = (values: FactOf<'chosen'>['values'], { setup: { parameters } }: Mission): string =>
-  Object.entries(values)
-    .map(([name, value]) => `${parameters?.[name]?.label ?? name} ${value}`)
-    .join(', ')
 
 /** People count clients from 1. */
 const clientNumber = ({ client }: { client: number }): number => client + 1

@@ -41,6 +41,25 @@ describe('runMission', () => {
     })
   })
 
+  test("records Raft's switches in the header, and plays them as `netsplit sim` does", async () => {
+    const { digest, recording } = runMission({
+      mission: 'replicated-log',
+      minutes: 1,
+      preVote: true,
+      checkQuorum: true,
+    })
+    expect(recording).toContain('"chosen":{"preVote":1,"checkQuorum":1}')
+    const json = await output(
+      'sim',
+      '--json',
+      '--mission=replicated-log',
+      '--minutes=1',
+      '--pre-vote',
+      '--check-quorum',
+    )
+    expect(JSON.parse(json)).toMatchObject({ digest, preVote: true, checkQuorum: true })
+  })
+
   test('injects the faults of a plan', async () => {
     const chaos = JSON.parse(await output('plan', '--random', '7', '--minutes', '2')) as object
     const { facts } = runMission({ mission: 'election', minutes: 2, chaos })
@@ -55,6 +74,8 @@ describe('runMission', () => {
     [{ mission: 'election', position: 'nowhere' }, /^position: /],
     [{ mission: 'election', chaos: 'some' }, /^chaos: expected default, none, random or a fault plan/],
     [{ mission: 'election', chaos: { steps: [] } }, /^chaos: .*format/],
+    [{ mission: 'election', preVote: true }, /^preVote: only replicated-log/],
+    [{ mission: 'replicated-log', checkQuorum: 1 }, /^checkQuorum: .*boolean/],
     [{ mission: 'election', seeds: 3 }, /"seeds"/],
     [undefined, /^options: .*object/],
   ])('rejects %j', (options, message) => {

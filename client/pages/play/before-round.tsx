@@ -9,6 +9,8 @@ import { Icon } from '../../components/icon.tsx'
 import { PartitionGlyph } from '../../components/stage/partition-glyph.tsx'
 import type { IconName } from '../../components/icon.tsx'
 import { texts } from '#text/play'
+import { texts as parameterTexts } from '#text/parameters'
+import { switchesOn } from '#shared/describe/parameters.ts'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { initialTimings, nodeCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -205,6 +207,14 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: M
   return <p class="quiet">{Object.entries(parameters).map(([name, { label }]) => `${label} ${round[name]}. `)}</p>
 }
 
+/** Says what each switch that is on changes in the protocol. */
+const Switches = ({ mission, lobby }: { mission: Mission; lobby: LobbyView }) =>
+  switchesOn(mission, lobby.chosen).map(({ label, switchHint }) => (
+    <p class="briefing-switch" key={label}>
+      <b>{parameterTexts.on({ label })}.</b> {switchHint}
+    </p>
+  ))
+
 /** The rules of the protocol and of the score, for a student who wants to read more while the class waits. */
 function FoldedRules({ mission, lobby }: { mission: Mission; lobby: LobbyView }) {
   return (
@@ -262,6 +272,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
               </p>
             </GlossaryRegion>
           )}
+          {mission && <Switches mission={mission} lobby={lobby} />}
           {place !== null && (
             <section class="briefing-cluster" aria-label={texts.yourCluster}>
               <div class="briefing-you">

@@ -32,6 +32,8 @@ import { ProjectorDebrief } from './after-round.tsx'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { briefingOf, SilenceRequest, StageBriefing, StageNews } from '../../components/mission-stage/stage-briefing.tsx'
+import { isSwitch, switchesOn } from '#shared/describe/parameters.ts'
+import { texts as parameterTexts } from '#text/parameters'
 import { texts as stageTexts } from '#text/stages'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as slidesTexts } from '#text/slides'
@@ -210,12 +212,13 @@ function Briefing({ view }: { view: ProjectorView }) {
   )
 }
 
-/** Lists the values that a mission's rules refer to, such as R, W and N. Empty if it has no cluster-wide parameters. */
+/** Lists the values that a mission's rules refer to, such as R, W and N, and the switches that are on. */
 export function listParameters(mission: Mission, nodeCount: number, chosen: ProjectorView['chosen'] = {}): string[] {
-  const values = Object.entries(mission.setup.parameters ?? {}).map(
-    ([name, { label, defaultValue }]) => `${label}: ${chosen[name] ?? defaultValue(nodeCount)}`,
-  )
-  return values.length === 0 ? [] : [...values, `${texts.nodeCount}: ${nodeCount}`]
+  const values = Object.entries(mission.setup.parameters ?? {})
+    .filter(([, parameter]) => !isSwitch(parameter))
+    .map(([name, { label, defaultValue }]) => `${label}: ${chosen[name] ?? defaultValue(nodeCount)}`)
+  const switches = switchesOn(mission, chosen).map(({ label }) => parameterTexts.on({ label }))
+  return values.length === 0 ? switches : [...values, `${texts.nodeCount}: ${nodeCount}`, ...switches]
 }
 
 interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {

@@ -18,6 +18,7 @@ import { formatCount, formatMetric, formatTable } from '../print.ts'
 import { declareSim, toSimRequest } from '../sim-options.ts'
 import { recordingLine, summarizeSimRequest } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
+import { switchesToJson } from '../switches.ts'
 import { runSwarm } from '../swarm/swarm.ts'
 import { findExposingMetric } from '../swarm/tally.ts'
 
@@ -55,6 +56,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
           stage: plan.stage,
           cooperative: plan.isCooperative,
           position: plan.position,
+          ...switchesToJson(plan.parameters),
           minutes: request.minutes,
           rules: plan.rules,
           chaos: request.chaos,

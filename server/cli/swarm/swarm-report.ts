@@ -5,6 +5,7 @@ import { percentServed } from '#shared/sim/model/availability.ts'
 import { formatCount, formatMetric, formatInteger, formatShareAsPercent, formatTable } from '../print.ts'
 import { recordingLine, reproductionCommand, summarizeSimRequest } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
+import { switchesToJson } from '../switches.ts'
 import type { SwarmTotals } from './tally.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { nearestRank } from '#shared/review/report/watch.ts'
@@ -113,6 +114,7 @@ export function swarmJson(request: SimRequest, results: readonly SwarmResult[]):
     nodes: plan.nodes,
     stage: plan.stage,
     cooperative: plan.isCooperative,
+    ...switchesToJson(plan.parameters),
     minutes,
     chaos,
     level,

@@ -15,6 +15,11 @@ describe('listParameters', () => {
     ])
   })
 
+  test('names a switch only while it is on', () => {
+    expect(listParameters(missions['replicated-log']!, 5, { preVote: 0 })).toEqual([])
+    expect(listParameters(missions['replicated-log']!, 5, { checkQuorum: 1 })).toEqual(['CheckQuorum is on'])
+  })
+
   test('is empty for a mission without parameters', () => {
     expect(listParameters(missions['election']!, 5)).toEqual([])
   })

@@ -117,6 +117,8 @@ export interface DecisionCardRoundOptions {
   /** Default: the stage's level, or else the mission's. */
   level?: Level
   nodes?: number
+  /** The cluster's parameters that differ from their defaults. */
+  chosen?: Settings['chosen']
   /** The students' seats. Default: all. */
   seats?: readonly number[]
   durationMs?: number
@@ -443,7 +445,7 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
   } = options
   const playedBy = nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? ('student' as const) : ('bot' as const)))
   return {
-    ...createSettings(mission, seed, nodes, durationMs, level, playedBy),
+    ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, options.chosen),
     ...(stage && { stage, ...mission.stages[stage]?.settings }),
     ...(startsCooperatively(mission, { stage, position, playedBy }) && { isCooperative: true }),
     ...(position && { position }),

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { formatParameters } from '#shared/describe/facts.ts'
+import { formatParameters } from '#shared/describe/parameters.ts'
 import { texts } from '#text/instructor-view'
 import { guardedEffect } from '../../../boot/report-errors.ts'
 import { useKeyActions } from '../../../keys/bindings.ts'
