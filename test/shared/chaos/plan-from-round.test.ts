@@ -36,7 +36,7 @@ function play(missionId: string, chaos: HeadlessOptions['chaos'], seed: number, 
 }
 
 describe('the faults of a round, played again', () => {
-  const SEEDS = Array.from({ length: 12 }, (_, index) => 101 + index)
+  const SEEDS = Array.from({ length: 40 }, (_, index) => 101 + index)
 
   test.each([
     ['partition', { side: ['leaders-minority'] }],
