@@ -40,7 +40,7 @@ type FaultStep = Extract<PlanStep, { do: 'fault' }>
 
 /** Plays a round in which a fault hits the first leader, and returns the facts from then on. */
 function playFault(type: string, params: FaultStep['params'], seed: number, parameters = {}): Fact[] {
-  const step: FaultStep = { do: 'fault', atMs: 20_000, type, params, durationMs: type === 'crash' ? 60_000 : 90_000 }
+  const step: FaultStep = { do: 'fault', atMs: 20_000, type, params, durationMs: type === 'crash' ? 30_000 : 90_000 }
   const chaos: FaultPlan = { format: 'netsplit-plan/1', title: type, missionId: mission.id, seed: null, steps: [step] }
   const facts = playRound({ seed, chaos, parameters })
   expect(facts.some(({ kind }) => kind === 'fault-started')).toBe(true)
