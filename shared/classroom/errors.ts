@@ -152,6 +152,7 @@ export type ServerError =
   | { code: 'answer-already-shown' }
   // Lesson plans
   | { code: 'no-session-plan' }
+  | { code: 'other-lesson-running' }
   | { code: 'step-not-found' }
   | { code: 'too-many-lessons'; max: number }
   | { code: 'content-not-found' }

@@ -137,7 +137,11 @@ export const lessonPlanSchema = z.strictObject({
 export const lessonCommandSchemas = [
   variant('show').extend({ slide: slide.nullable() }),
   variant('blank').extend({ on: z.boolean() }),
-  variant('session').extend({ plan: lessonPlanSchema.nullable(), isChange: z.literal(true).optional() }),
+  variant('session').extend({
+    plan: lessonPlanSchema.nullable(),
+    isChange: z.literal(true).optional(),
+    replaces: z.number().nullish(),
+  }),
   variant('session-edit').extend({
     plan: lessonPlanSchema,
     origins: z.array(indexBelow(STEPS_MAX * CUES_MAX).nullable()).max(STEPS_MAX * CUES_MAX),

@@ -471,8 +471,9 @@ export type LessonCommand =
   /**
    * Starts a lesson plan at its first cue (a slide, round or other item of a step) and starts its clock. Null ends the
    * session, and closes the public link unless a round goes on or the instructor only chooses another (`isChange`).
+   * `replaces` is the `beganMs` of the only lesson that this one may replace, or null for none. Default: any.
    */
-  | { kind: 'session'; plan: LessonPlan | null; isChange?: true | undefined }
+  | { kind: 'session'; plan: LessonPlan | null; isChange?: true | undefined; replaces?: number | null | undefined }
   /** Replaces the plan of the running session, which keeps its position, its clock and its played rounds. */
   | { kind: 'session-edit'; plan: LessonPlan; origins: CueOrigins }
   /** Moves to a cue and performs it, between rounds. */

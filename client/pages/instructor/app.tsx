@@ -38,6 +38,7 @@ import {
   currentClass,
 } from './state/class-secret.ts'
 import { LessonExports } from './lesson/lesson-links.tsx'
+import { ReplaceLessonDialog } from './lesson/start-lesson.tsx'
 import { setUrlCredential } from '../../storage/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { theme } from '../../model/theme.ts'
@@ -124,6 +125,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
       </ErrorBoundary>
       <ErrorBoundary resetKey={session.sheet.value}>
         <Sheets session={session} lobby={lobby} />
+        <ReplaceLessonDialog />
       </ErrorBoundary>
       <div class="instructor-say">
         {link.state.value === 'lost' && (

@@ -11,6 +11,7 @@ import {
   setOptions,
 } from '#shared/classroom/class-phases.ts'
 import { renameStudent } from '#shared/classroom/students.ts'
+import { rejectChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord, CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { InstructorCommand, LessonCommand } from '#shared/wire/messages.ts'
@@ -68,6 +69,8 @@ function applyLessonCommand(record: ClassRecord, command: LessonCommand, moment:
     case 'blank':
       return blankProjector(record, command.on)
     case 'session': {
+      if (record.session && command.replaces !== undefined && command.replaces !== record.session.beganMs)
+        return rejectChange({ code: 'other-lesson-running' })
       const { publicLink: _closed, ...withoutLink } = record
       const closesLink = command.plan === null && command.isChange !== true && record.phase !== 'round'
       return beginLesson(closesLink ? withoutLink : record, command.plan, moment)

@@ -68,7 +68,9 @@ describe.skipIf(isMissing('chromium'))('a clicker', () => {
     await pressFor(next.start)
     // The question about the partition is due by then.
     await play(140_000)
-    await pressFor(controlText.poll.button, next.votes, next.answer, viewText.bar.resume)
+    await view.getByRole('button', { name: controlText.poll.button }).waitFor()
+    await press()
+    await pressFor(next.votes, next.answer, viewText.bar.resume)
     await play()
     await pressFor(lessonPlanText.screens.answer, results.chart, results.cause, next.vote, next.answer)
     await pressThroughStory(results.story)

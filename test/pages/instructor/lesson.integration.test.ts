@@ -67,8 +67,8 @@ describe('a lesson', () => {
 
     await view.find('.runbook-list li', /\d:\d\d.*minority/)
     await start(projectorText.roundTitle({ n: 1 }), next.start)
-    await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
-    await view.press(' ')
+    await advanceUntilShown(site, view, '.frame-bottom button', controlText.poll.button)
+    await view.click('button', controlText.poll.button)
     const { question: asked } = await ada.first(
       'question',
       ({ question }) => question?.text.includes('minority') === true,

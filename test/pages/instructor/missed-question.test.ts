@@ -15,6 +15,7 @@ import { advanceUntilShown, openClass, openPausedRound, pressSpaceFor } from './
 const { opening, partition } = missionText.lesson.cues
 const { poll } = controlText
 const ONE_MISSED = voteText.askMissed({ count: 1 })
+const ONE_WAITING = voteText.askWaiting({ count: 1 })
 
 describe('a question that the instructor missed', { tags: 'slow' }, () => {
   const site = setUpSite()
@@ -55,13 +56,13 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
     expect(view.texts('.topbar button')).toContain(voteText.key)
   })
 
-  test('waits under Ask while a cluster is projected, on every page, and Pause is then just Pause', async () => {
+  test('waits under Ask while a cluster is projected, on every page, and leaves the bottom bar', async () => {
     const { view, openView } = await openDueQuestion()
-    await view.find('.frame-next', poll.button)
+    await view.find('.frame-bottom button', poll.button)
     const lectern = await openView()
     await lectern.click('button', viewText.projection.start)
-    await advanceUntilShown(site, view, '.topbar button', voteText.askWaiting({ count: 1 }))
-    expect(view.texts('.frame-next span')).toEqual([viewText.bar.pause])
+    await view.waitForNone('.frame-bottom button', poll.button)
+    await view.find('.topbar button', ONE_WAITING)
   })
 
   test("waits under Ask if only the instructor injects a lesson's faults", async () => {
@@ -71,8 +72,8 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
     await startGuidedRound(instructor, plan, true)
     await command({ kind: 'speed', speed: 4 })
     const view = await openView()
-    await advanceUntilShown(site, view, '.topbar button', voteText.askWaiting({ count: 1 }))
-    expect(view.texts('.frame-next span')).toEqual([viewText.bar.pause])
+    await advanceUntilShown(site, view, '.topbar button', ONE_WAITING)
+    expect(view.all('.frame-bottom button', poll.button)).toEqual([])
   })
 
   test('does not exist for the trial student, whose round leads to the replay or the next round', async () => {
@@ -105,7 +106,7 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
     await endRound()
     await view.find('.between-rounds')
     await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L2' })
-    await advanceUntilShown(site, view, '.frame-next', poll.button)
+    await advanceUntilShown(site, view, '.frame-bottom button', poll.button)
     await view.find('.frame-prompt', opening.question)
   })
 
@@ -119,10 +120,11 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
   })
 
   test("is offered while a lesson's round is paused", async () => {
-    const { view, command } = await missLessonVote()
+    const { view, command, students } = await missLessonVote()
     await command({ kind: 'pause' })
-    await view.click('button', ONE_MISSED)
-    await view.find('option', poll.missed({ question: partition.question }))
+    await view.click('button', ONE_WAITING)
+    await view.click('button', poll.send)
+    await students[0]!.first('question', ({ question }) => question?.text === partition.question)
   })
 
   test('is offered after a round in one-screen mode, which has no top bar', async () => {
@@ -135,15 +137,9 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
     await view.find('option', poll.missed({ question: partition.question }))
   })
 
-  test('gives the main button of a lesson back to Pause', async () => {
-    const { view } = await missLessonVote()
-    await advanceUntilShown(site, view, '.topbar button', ONE_MISSED)
-    await view.find('.frame-next', viewText.bar.pause)
-  })
-
   test("can be asked once in a lesson's debrief, also after a reload", async () => {
     const { view, students, endRound } = await missLessonVote()
-    await advanceUntilShown(site, view, '.frame-next', poll.button)
+    await advanceUntilShown(site, view, '.frame-bottom button', poll.button)
     await endRound()
     await view.reload()
     for (const name of [ONE_MISSED, poll.sendAfter]) await view.click('button', name)

@@ -224,21 +224,22 @@ describe('the instructor view during a round', () => {
   })
 
   describe('as time passes', { tags: 'slow' }, () => {
-    test('keeps the top bar as it is when a question is due, and lets the instructor skip the vote', async () => {
-      const { view, command } = await openPausedRound(site, 5, 'quorum-store', true)
-      const buttons = view.texts('.topbar button')
+    test('only pauses with Space while a question is due, which waits under Ask', async () => {
+      const { view, instructor, command } = await openPausedRound(site, 5, 'quorum-store', true)
       await command({ kind: 'resume' })
-      await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
-      expect(view.texts('.topbar button')).toEqual(buttons)
-      await view.click('button', lessonPlanText.next.skipVote)
-      await view.waitForNone('.frame-next', controlText.poll.button)
+      await advanceUntilShown(site, view, '.frame-bottom button', controlText.poll.button)
+      await pressSpaceFor(view, bar.pause)
+      await until('the pause', () => instructor.lobby.paused)
+      await view.find('.frame-next', bar.resume)
+      await view.find('.topbar button', voteText.askWaiting({ count: 1 }))
+      expect(view.all('.round-vote')).toEqual([])
     })
 
-    test('asks a question that is due, closes the vote and resumes with Space alone', async () => {
+    test('asks a question that is due with a clicker, and then closes the vote and resumes with Space', async () => {
       const { view, instructor, students, command } = await openPausedRound(site, 5, 'quorum-store', true)
       await command({ kind: 'resume' })
-      await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
-      await view.press(' ')
+      await advanceUntilShown(site, view, '.frame-bottom button', controlText.poll.button)
+      await view.press('{PageDown}')
       await students[0]!.first('question', ({ question }) => question?.open === true)
       await until('the pause', () => instructor.lobby.paused)
       await pressSpaceFor(view, lessonPlanText.next.votes, lessonPlanText.next.answer, bar.resume)
@@ -264,7 +265,7 @@ describe('the instructor view during a round', () => {
       await heal(view, faultText.types.partition.title)
       await view.waitForText(viewText.faults.nextPreset({ fault: '', timing: '' }).trim())
       await command({ kind: 'resume' })
-      await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
+      await advanceUntilShown(site, view, '.frame-bottom button', controlText.poll.button)
     })
 
     test('names the leaderless, idle and split-brain clusters of eight in order, until they recover', async () => {

@@ -56,6 +56,7 @@ import { ReopenButton } from './reopen-button.tsx'
 import { SetHomeworkLink } from './set-homework-link.tsx'
 import { ErrorBoundary, IsolatedPanels } from '../../../components/error-boundary.tsx'
 import { useSavedLessons } from '../lesson/saved-lessons.ts'
+import { startLesson } from '../lesson/start-lesson.tsx'
 import './home.css'
 
 const POLL_INTERVAL_MS = 30_000
@@ -185,7 +186,7 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
           />
           <NextButton
             keyAction="startLesson"
-            action={{ label: texts.start, run: () => void session.command({ kind: 'session', plan }) }}
+            action={{ label: texts.start, run: () => void startLesson(session, plan) }}
           />
         </>
       )}

@@ -44,7 +44,7 @@ export function OneScreenView({ session, lobby }: SessionProps) {
 }
 
 function RoundButtons(props: SessionProps) {
-  const { action, skipVote } = useRoundPrompt(props)
+  const { prompt, action, otherAction, clickerAction, skipVote } = useRoundPrompt(props)
   useKeyActions({ extend: () => extendRound(props.session) })
   const project = projectAction(props)
   return (
@@ -55,7 +55,12 @@ function RoundButtons(props: SessionProps) {
           <kbd>{KEY_MAP.project[0]}</kbd> {project.label}
         </Button>
       )}
-      <StepButtons next={action} skip={skipVote ?? null} />
+      {prompt?.kind === 'ask' && otherAction && (
+        <Button kind="quiet" onClick={otherAction.run}>
+          {otherAction.label}
+        </Button>
+      )}
+      <StepButtons next={action} skip={skipVote ?? null} clickerAction={clickerAction} />
     </>
   )
 }
@@ -92,7 +97,7 @@ function StepButtons({
 }: {
   next: NavAction
   skip: NavAction | null
-  clickerAction?: NavAction
+  clickerAction?: NavAction | undefined
 }) {
   useNextKeys(next, clickerAction)
   return (

@@ -60,12 +60,12 @@ export function setQuestionStatus(lobby: LobbyView, text: string, status: Questi
 interface ReachedQuestion {
   text: string
   ageMs: number
-  /** Whether the bottom bar offers it, or is about to. */
+  /** Whether it is due, or is about to be. */
   isCurrent: boolean
 }
 
 function reachedQuestions({ session, lobby }: SessionProps): ReachedQuestion[] {
-  const { cue, cueAges, questionAgeMs } = currentRunbookState(session, lobby)
+  const { cueAges, questionAgeMs } = currentRunbookState(session, lobby)
   const running = session.runningPlan.value
   const mission = session.round.value?.mission
   if (running === null && lobby.isTrialRound === true) return []
@@ -74,9 +74,7 @@ function reachedQuestions({ session, lobby }: SessionProps): ReachedQuestion[] {
   const text = mission && hasPausedVote(running) ? pausedVoteOf(mission)?.question : undefined
   if (text === undefined) return []
   const ageMs = questionAgeMs(text)
-  // The bar of a paused round offers only to resume it.
-  const isCurrent = ageMs <= PLANNED_QUESTION_AGE_MS_MAX && (!lobby.paused || cue?.question === text)
-  return ageMs < 0 ? [] : [{ text, ageMs, isCurrent }]
+  return ageMs < 0 ? [] : [{ text, ageMs, isCurrent: ageMs <= PLANNED_QUESTION_AGE_MS_MAX }]
 }
 
 /** Records the questions that have come up in a running round, and the one that is being asked. */
@@ -102,17 +100,15 @@ export function dueQuestion(props: SessionProps): PreparedQuestion | undefined {
   return (questionStatus(props.lobby, due.text) ?? 'unasked') === 'unasked' ? findPrepared(props, due.text) : undefined
 }
 
-/** Returns the texts of the unasked questions that the bottom bar does not offer, earliest first. */
-export function missedQuestions(props: SessionProps): string[] {
+/** Returns the questions that wait under Ask, earliest first. One is missed once its moment has passed. */
+export function unaskedQuestions(props: SessionProps): { text: string; isMissed: boolean }[] {
   const { session, lobby } = props
   const isRunning = lobby.phase === 'round' && session.classView.value !== null
   if (!isRunning && lobby.phase !== 'debrief') return []
-  const current = isRunning
-    ? reachedQuestions(props).find(
-        ({ isCurrent, ageMs }) => isCurrent && (ageMs < QUESTION_DELAY_MS || !isDirecting(props)),
-      )
-    : undefined
+  const current = isRunning ? reachedQuestions(props).find(({ isCurrent }) => isCurrent) : undefined
+  const isEarly = current !== undefined && current.ageMs < QUESTION_DELAY_MS
   return logOf(lobby)
-    .questions.filter(({ text, status }) => status === 'unasked' && text !== current?.text && findPrepared(props, text))
-    .map(({ text }) => text)
+    .questions.filter(({ text, status }) => status === 'unasked' && findPrepared(props, text))
+    .map(({ text }) => ({ text, isMissed: text !== current?.text }))
+    .filter(({ isMissed }) => isMissed || !isEarly)
 }

@@ -9,6 +9,7 @@ import { findTopic } from '#shared/lesson/topics.ts'
 import { texts } from '#text/instructor'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { savedLessons } from '../lesson/saved-lessons.ts'
+import { startLesson } from '../lesson/start-lesson.tsx'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 
 export const ACTIVITIES = ['first', 'mission', 'single'] as const
@@ -72,6 +73,6 @@ export async function startActivity({ session, lobby }: SessionProps): Promise<v
   const plan = chosenPlan(lobby)
   if (plan === null) return void session.command({ kind: 'brief' })
   const afterJoining = cueAfterJoining(plan)
-  if ((await session.command({ kind: 'session', plan })) && afterJoining !== undefined)
+  if ((await startLesson(session, plan)) === 'started' && afterJoining !== undefined)
     await session.command({ kind: 'session-go', ...afterJoining })
 }

@@ -1,5 +1,5 @@
-// What the bottom bar says and does during a round. One key asks a question that is due, shows the votes and
-// the answer, and resumes the round.
+// What the bottom bar says and does during a round. The yellow button pauses and resumes, and leads through a
+// vote. A question that is due never takes its place: the button beside it asks that, as does a clicker.
 
 import type { QuestionView } from '#shared/wire/question.ts'
 import { texts } from '#text/lesson-controls'
@@ -23,7 +23,7 @@ import { tryOrReport } from '../../../boot/report-errors.ts'
 /** The bottom bar stops showing a cue after this long, in simulated ms. */
 const CUE_AGE_MS_MAX = 60_000
 
-type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action' | 'otherAction' | 'skipVote'>
+type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action' | 'otherAction' | 'clickerAction' | 'skipVote'>
 
 /** Returns the sentence and the action of the bottom bar. If they cannot be computed, it still pauses and resumes. */
 export function useRoundPrompt(props: SessionProps): RoundPrompt {
@@ -32,8 +32,17 @@ export function useRoundPrompt(props: SessionProps): RoundPrompt {
     tryOrReport(() => choosePrompt(props)) ?? { prompt: null, action: pauseAction(props) }
   const chosen = choose()
   // A hidden tab hardly ticks, so a question may have become due since it was rendered.
-  const run = (): void => (document.hidden ? choose() : chosen).action.run()
-  return { ...chosen, action: withProjectorRestored(props, { ...chosen.action, run }) }
+  const current = (): RoundPrompt => (document.hidden ? choose() : chosen)
+  const { label } = chosen.action
+  const runClicker = (): void => {
+    const { action, clickerAction = action } = current()
+    clickerAction.run()
+  }
+  return {
+    ...chosen,
+    action: withProjectorRestored(props, { label, run: () => current().action.run() }),
+    clickerAction: withProjectorRestored(props, { label, run: runClicker }),
+  }
 }
 
 function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
@@ -47,12 +56,16 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
       ...(question.open && { skipVote: { ...pause, label: lessonPlanText.next.skipVote } }),
     }
   const due = dueQuestion({ session, lobby })
-  if (due !== undefined)
+  if (due !== undefined) {
+    const ask = { label: texts.poll.button, run: () => askQuestion(session, due) }
     return {
       prompt: { kind: 'ask', text: due.text },
-      action: { label: texts.poll.button, run: () => askQuestion(session, due) },
+      action: pause,
+      otherAction: withProjectorRestored({ session, lobby }, ask),
+      clickerAction: ask,
       skipVote: { label: lessonPlanText.next.skipVote, run: () => setQuestionStatus(lobby, due.text, 'skipped') },
     }
+  }
   const running = session.runningPlan.value
   const { cueAges } = currentRunbookState(session, lobby)
   const cue = cueAges.find(({ isCurrent, ageMs }) => isCurrent && ageMs <= CUE_AGE_MS_MAX)?.cue

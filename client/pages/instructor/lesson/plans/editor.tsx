@@ -41,6 +41,7 @@ import { useUnusable } from '../material/unusable.tsx'
 import { canBeAsked } from '../material/parts.tsx'
 import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import { saveLesson } from '../saved-lessons.ts'
+import { startLesson } from '../start-lesson.tsx'
 import { exportLesson } from '../lesson-links.tsx'
 import { InputField } from '../../../../components/input-field.tsx'
 import {
@@ -157,12 +158,21 @@ export function LessonPlanEditor({ session, initialPlan, onDone, onBack }: Lesso
   const run = async (valid: LessonPlan): Promise<void> => {
     const saved = findDraft(base) === undefined ? null : await saveLesson(session, valid, base)
     const titled = saved?.ok === true ? saved.value : valid
-    const isAccepted = await session.command(
-      isRunning(base)
-        ? { kind: 'session-edit', plan: titled, origins: originsOf(splitAllDecks(draft)) }
-        : { kind: 'session', plan: titled },
-    )
-    if (!isAccepted) return setFeedback(session.notice.peek())
+    if (isRunning(base)) {
+      const origins = originsOf(splitAllDecks(draft))
+      const isAccepted = await session.command({ kind: 'session-edit', plan: titled, origins })
+      if (!isAccepted) return setFeedback(session.notice.peek())
+    } else {
+      const outcome = await startLesson(session, titled)
+      if (outcome !== 'started') {
+        // The draft has become the saved lesson, which later edits must replace.
+        if (saved?.ok === true) {
+          discardDraft(base)
+          setDraft({ ...draftOf(saved.value), selected: draft.selected })
+        }
+        return setFeedback(outcome === 'refused' ? session.notice.peek() : saved?.ok === true ? t.saved : null)
+      }
+    }
     if (saved?.ok === false) session.showNotice(t.notSaved({ why: saved.reason }))
     else discardDraft(base)
     onDone()

@@ -12,6 +12,7 @@ import { clearLinkedLessonFragment, linkedLessonFragment } from '../plan-link.ts
 import { editedLesson } from '../lesson-links.tsx'
 import { planName, planNameAndLength } from '../names.ts'
 import { removeLesson, savedLessons, savedLessonsError, saveLesson, useSavedLessons } from '../saved-lessons.ts'
+import { startLesson } from '../start-lesson.tsx'
 import { LessonPlanEditor } from './editor.tsx'
 import { formatLessonPlanError } from './format-error.ts'
 import './plans.css'
@@ -30,8 +31,9 @@ export function PlansSheet({ session }: SessionProps) {
     session.closeSheet()
     setEdited(null)
   }
-  // Closes even on failure: the dialog would cover the error notice.
-  const start = (plan: LessonPlan): void => void session.command({ kind: 'session', plan }).then(close)
+  // Closes even after a refusal: the dialog would cover its notice.
+  const start = (plan: LessonPlan): void =>
+    void startLesson(session, plan).then(outcome => outcome !== 'cancelled' && close())
   const save = async (plan: LessonPlan): Promise<void> => {
     const result = await saveLesson(session, plan)
     setError(result.ok ? null : result.reason)

@@ -3,21 +3,22 @@ import { Button } from '../../../../components/index.ts'
 import { isDirecting } from '../../state/projection.ts'
 import { subscribeToTicks } from '../../state/session.ts'
 import type { SessionProps } from '../../state/session.ts'
-import { missedQuestions, trackQuestions } from '../round-questions.ts'
+import { trackQuestions, unaskedQuestions } from '../round-questions.ts'
 import { openPoll } from './poll-sheet.tsx'
 
-/** The top bar's Ask, which counts the missed questions. After the round it is shown only while there are any. */
+/** The top bar's Ask, which counts the unasked questions. After the round it shows only while there are any. */
 export function AskButton(props: SessionProps) {
   const { session, lobby } = props
   subscribeToTicks(session)
   trackQuestions(props)
   const isVoting = session.question.value !== null
-  const missed = isVoting ? [] : missedQuestions(props)
-  if (lobby.phase !== 'round' && missed.length === 0) return null
-  const countLabel = lobby.phase === 'round' && isDirecting(props) ? texts.askWaiting : texts.askMissed
+  const unasked = isVoting ? [] : unaskedQuestions(props)
+  if (lobby.phase !== 'round' && unasked.length === 0) return null
+  const isWaiting = unasked.some(({ isMissed }) => !isMissed) || (lobby.phase === 'round' && isDirecting(props))
+  const countLabel = isWaiting ? texts.askWaiting : texts.askMissed
   return (
-    <Button icon="speech" opensDialog onClick={() => openPoll(session, missed.at(-1))}>
-      {isVoting ? texts.voteButton : missed.length > 0 ? countLabel({ count: missed.length }) : texts.key}
+    <Button icon="speech" opensDialog onClick={() => openPoll(session, unasked.at(-1)?.text)}>
+      {isVoting ? texts.voteButton : unasked.length > 0 ? countLabel({ count: unasked.length }) : texts.key}
     </Button>
   )
 }

@@ -15,7 +15,7 @@ import { selectedCluster } from '../../state/session.ts'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
 import { headlineOf } from '../names.ts'
 import { canBeAsked, EMPTY_QUESTION, withoutEmptyOptions } from '../material/parts.tsx'
-import { missedQuestions } from '../round-questions.ts'
+import { unaskedQuestions } from '../round-questions.ts'
 import { currentRunbookState } from '../runbook-panel.tsx'
 import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import { CorrectAnswerField } from './correct-answer-field.tsx'
@@ -83,9 +83,10 @@ function preparedQuestions(session: InstructorSession): QuestionCue[] {
 /** Form for polling the class with a prepared question or a new one. `initialText` selects the one to start with. */
 function PollForm({ session, lobby }: SessionProps) {
   const inRound = lobby.phase === 'round'
-  const missed = missedQuestions({ session, lobby })
+  const unasked = unaskedQuestions({ session, lobby })
+  const missed = unasked.flatMap(({ text, isMissed }) => (isMissed ? text : []))
   const initialText = inRound
-    ? (missed.at(-1) ?? currentRunbookState(session, lobby).cue?.question ?? '')
+    ? (unasked.at(-1)?.text ?? currentRunbookState(session, lobby).cue?.question ?? '')
     : initialQuestion.value
   const presets = preparedQuestions(session)
   // Two questions of a lesson may have the same text, so the list goes by index.
