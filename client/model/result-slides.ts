@@ -23,13 +23,14 @@ export interface Discussion {
 }
 
 /**
- * Returns the story to show after `story`. After a side issue comes the mission's example, and after the example a
- * correct decision of the class.
+ * Returns the story to show after `story`. After a side issue comes what the instructor's fault did, or the mission's
+ * example. After the example comes a correct decision of the class, unless the debrief opened on that.
  */
 function sequelOf(mission: Mission, stories: readonly ClassStory[], story: ClassStory): ClassStory | undefined {
-  if (story.cluster === null) return stories.find(({ cluster, vote }) => cluster !== null && vote === null)
+  const blameless = stories.find(({ cluster, vote }) => cluster !== null && vote === null)
+  if (story.cluster === null) return blameless === stories[0] ? undefined : blameless
   const isSideIssue = story.incident?.mistake && !isCentral(mission, story.incident)
-  return isSideIssue ? stories.find(({ cluster }) => cluster === null) : undefined
+  return isSideIssue ? (stories.find(({ cluster }) => cluster === null) ?? blameless) : undefined
 }
 
 /**

@@ -14,6 +14,12 @@ export const isManualFault = (id: string): boolean => /^h\d/.test(id)
 /** Returns whether a fault's id is that of a command during the round: `h` for one fault, or `p` for a plan. */
 export const isAddedFault = (id: string): boolean => /^[hp]\d/.test(id)
 
+/** Prefix of the ids of the faults of a plan that the instructor chose. Those of the mission's own plan have none. */
+export const CUSTOM_PLAN_PREFIX = 'own'
+
+/** Returns whether a fault is the instructor's choice: started by hand, or by any plan but the mission's own. */
+export const isChosenFault = (id: string): boolean => isAddedFault(id) || id.startsWith(`${CUSTOM_PLAN_PREFIX}.`)
+
 /**
  * Returns whether a fault is a plan's adversary. It fills most of a round, and a mission relies on it to turn mistakes
  * into violations. So it counts as part of the plan: Heal all leaves it running, and the replay gives it no row.

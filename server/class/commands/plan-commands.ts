@@ -1,5 +1,6 @@
 import { missions } from '#platform'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
+import { CUSTOM_PLAN_PREFIX } from '#shared/chaos/manual-faults.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { ClassRecord, RoundRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
@@ -11,12 +12,6 @@ import type { Rejection } from '#shared/wire/rejection.ts'
 import { stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import { faultIdSuffix } from './command-deduplicator.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
-
-/**
- * Prefix of the ids of faults from a class's custom fault plan. Faults from the mission's own fault plan have no
- * prefix, and manually injected faults have the prefix `h`.
- */
-const CUSTOM_PLAN_PREFIX = 'own'
 
 /**
  * Returns the fault plan that runs throughout a round: none, the class's custom plan or the mission's. It depends only

@@ -15,7 +15,7 @@ import { actsOnNodes, separatedBy } from './involvement.ts'
 import type { Evidence } from './involvement.ts'
 
 /** Returns what a fault had done to a node by the time of `end`. Faults that overlap last until the node runs again. */
-function exposureAtNode(trace: RoundTrace, fault: TracedFault, node: NodeId, end: Fact): Exposure {
+export function exposureAtNode(trace: RoundTrace, fault: TracedFault, node: NodeId, end: Fact): Exposure {
   const { start } = fault
   const effectOf = (other: TracedFault) =>
     nodeEffectOf(other.start, node, { ids: trace.nodes, phase: 0 })?.power ?? 'other'
@@ -31,7 +31,7 @@ function exposureAtNode(trace: RoundTrace, fault: TracedFault, node: NodeId, end
 }
 
 /** Returns what a fault did to a message, or to the receiver at which the message got stuck. */
-function exposureOfMessage(trace: RoundTrace, disturbance: Disturbance, end: Fact): Exposure {
+export function exposureOfMessage(trace: RoundTrace, disturbance: Disturbance, end: Fact): Exposure {
   const { kind, fault, message, fact } = disturbance
   const { sent } = message
   if (fault !== null && actsOnNodes(fault)) return exposureAtNode(trace, fault, sent.to, end)

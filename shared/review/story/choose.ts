@@ -6,7 +6,9 @@ import { isCentral, isNotable, rankByCriteria, rankIncidents } from '../../analy
 import type { ResultWatcher } from '../../analysis/round-result.ts'
 import type { IncidentId, IncidentOutline } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
+import { brokenAssumptionOf } from '../../sim/model/results.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
+import { rankChosenFaults } from './safeguard.ts'
 import type { StoredStory, StoryBatch } from './stored-story.ts'
 
 /** How many stories are built in search of the default, and then of the alternatives. */
@@ -19,6 +21,10 @@ export interface ClusterSurvey {
   result: RoundResult
   /** The best notable incidents. */
   outlines: readonly IncidentOutline[]
+  /** The best violation that came of a broken assumption or of the round's settings, and of nobody's mistake. */
+  blameless: IncidentId | null
+  /** Whether a fault that the instructor chose hit a node or a message. */
+  isDirected: boolean
 }
 
 /** Names a story of a cluster: that of an incident or, with null, of a correct decision. */
@@ -41,8 +47,18 @@ type Candidate = IncidentOutline & { cluster: number; outline: IncidentOutline }
 
 /** Returns the survey of a finished round. It examines no incident. */
 export function surveyOf(mission: Mission, cluster: number, results: ResultWatcher): ClusterSurvey {
-  const best = results.incidents.outlines().slice(0, EXAMINED_MAX)
-  return { cluster, result: results.result(), outlines: best.filter(outline => isNotable(mission, outline)) }
+  const { incidents, trace } = results
+  const isNotableHere = (outline: IncidentOutline): boolean => isNotable(mission, outline)
+  const isFaultless = incidents.wrongPresses().every(({ mistake }) => mistake?.severity !== 'unsafe')
+  const isBlameless = ({ node, violation }: IncidentOutline): boolean =>
+    node === null && violation !== null && (isFaultless || brokenAssumptionOf(violation) !== undefined)
+  return {
+    cluster,
+    result: results.result(),
+    outlines: incidents.outlines().slice(0, EXAMINED_MAX).filter(isNotableHere),
+    blameless: incidents.outlines().filter(isNotableHere).find(isBlameless)?.id ?? null,
+    isDirected: rankChosenFaults(trace).length > 0,
+  }
 }
 
 const candidatesOf = ({ mission, surveys }: StorySource): Candidate[] =>
@@ -61,8 +77,9 @@ async function takeClean(source: StorySource, queue: Candidate[]): Promise<Candi
 const requestOf = ({ cluster, id }: Candidate): StoryRequest => ({ cluster, incident: id, mustBeProjectable: true })
 
 /**
- * Returns the class's best projectable story, and then the mission's example unless that story is central. A class
- * without one gets the example, and then a story in which nobody is to blame.
+ * Returns the class's best projectable story, and then what the instructor's faults or settings did. The mission's
+ * example fills in where there is neither, or only a side issue. It is also on offer after a fault's story, which has
+ * no vote, but not after a violation, which it would not explain.
  */
 export async function chooseFirstStories(source: StorySource): Promise<StoryBatch> {
   const queue = candidatesOf(source)
@@ -72,9 +89,13 @@ export async function chooseFirstStories(source: StorySource): Promise<StoryBatc
     if (candidate === undefined) break
     best = await source.build(requestOf(candidate))
   }
-  const example = best?.incident && isCentral(source.mission, best.incident) ? null : await source.build('example')
-  const stories = best === null ? [example, await chooseBlameless(source)] : [best, example]
-  return { stories: stories.filter(story => story !== null) }
+  const directed = await chooseDirected(source)
+  const needsExample = best?.incident
+    ? directed === null && !isCentral(source.mission, best.incident)
+    : !directed?.incident
+  const example = needsExample ? await source.build('example') : null
+  const correct = (best ?? directed) === null ? await chooseCorrect(source, source.surveys) : null
+  return { stories: [best, directed, example, correct].filter(story => story !== null) }
 }
 
 /** Returns a few more projectable stories. Another mistake is preferred, and then another cluster. */
@@ -99,22 +120,25 @@ async function chooseAlternatives(source: StorySource, best: StoredStory): Promi
   return { stories: chosen.slice(1) }
 }
 
-/** Ranks rounds without a clean incident: a broken assumption first, then safety earned without luck and under test. */
+/** Ranks rounds for the story of a correct decision: the best earned their safety without luck, and under test. */
 const storyRankOf = ({ safety, moves }: RoundResult): number =>
-  rankByCriteria([
-    safety.causes === 0,
-    safety.brokenAssumption !== undefined,
-    moves.right > 0,
-    safety.isLucky !== true,
-    safety.isExercised,
-  ])
+  rankByCriteria([safety.causes === 0, moves.right > 0, safety.isLucky !== true, safety.isExercised])
 
-/** Returns the story of a cluster's broken assumption or correct decision. */
-async function chooseBlameless(source: StorySource): Promise<StoredStory | null> {
-  const [survey] = source.surveys.toSorted((a, b) => storyRankOf(b.result) - storyRankOf(a.result))
-  if (survey === undefined) return null
-  const assumption = survey.result.safety.causes === 0 ? survey.outlines.find(({ node }) => node === null) : undefined
-  return source.build({ cluster: survey.cluster, incident: assumption?.id ?? null, mustBeProjectable: false })
+/** Returns the story without an incident of the best of some clusters. */
+async function chooseCorrect(source: StorySource, surveys: readonly ClusterSurvey[]): Promise<StoredStory | null> {
+  const [survey] = surveys.toSorted((a, b) => storyRankOf(b.result) - storyRankOf(a.result))
+  return survey === undefined
+    ? null
+    : source.build({ cluster: survey.cluster, incident: null, mustBeProjectable: false })
+}
+
+/** Returns the story of a violation for which nobody is to blame, or else of a fault that the instructor chose. */
+function chooseDirected(source: StorySource): Promise<StoredStory | null> {
+  const harmed = source.surveys.find(({ blameless }) => blameless !== null)
+  if (harmed !== undefined)
+    return source.build({ cluster: harmed.cluster, incident: harmed.blameless, mustBeProjectable: false })
+  const directed = source.surveys.filter(({ isDirected }) => isDirected)
+  return chooseCorrect(source, directed)
 }
 
 /** Returns alternatives to the default or, if the class has no incident to project, the story of its best one. */
@@ -133,6 +157,7 @@ export async function chooseFurtherStories(source: StorySource, first: StoryBatc
  */
 export function featuredStoryOf(batches: readonly StoryBatch[], projected: readonly number[] = []): StoredStory | null {
   const stories = batches.flatMap(batch => batch.stories)
-  const own = [0, ...projected].map(index => stories[index]).findLast(story => story && story.cluster !== null)
+  const indices = stories[0]?.incident ? [0, ...projected] : projected
+  const own = indices.map(index => stories[index]).findLast(story => story && story.cluster !== null)
   return own ?? batches.at(-1)?.unprojectable ?? null
 }

@@ -15,6 +15,7 @@ import {
 import type { Evidence } from '../../analysis/incidents/involvement.ts'
 import type { RoundTrace, TracedFault } from '../../analysis/round-trace.ts'
 import { watchReplayInSteps } from '../../analysis/watch-replay.ts'
+import { isChosenFault, isPlannedAdversary } from '../../chaos/manual-faults.ts'
 import { recordingEndMs } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import { isAdversary } from '../../sim/model/secret-roles.ts'
@@ -44,7 +45,7 @@ interface Candidate {
  * Returns the faults that had any effect, the worst first. Partitions and faults of nodes come before those that only
  * degrade links, and then the one that disturbed more messages. Null stands for what the instructor did by hand.
  */
-function rankFaults({ faults, messages, nodes }: RoundTrace): (TracedFault | null)[] {
+export function rankFaults({ faults, messages, nodes }: RoundTrace): (TracedFault | null)[] {
   const weights = new Map<TracedFault | null, number>(
     faults.filter(actsOnNodes).map(fault => [fault, FAULT_WEIGHTS.node]),
   )
@@ -57,6 +58,14 @@ function rankFaults({ faults, messages, nodes }: RoundTrace): (TracedFault | nul
     )
     .map(([fault]) => fault)
 }
+
+/** Returns those of `rankFaults` that the instructor chose. */
+export const rankChosenFaults = (trace: RoundTrace): (TracedFault | null)[] =>
+  rankFaults(trace).filter(fault => {
+    if (fault === null) return true
+    const { fault: id, type } = fault.start
+    return isChosenFault(id) && !isPlannedAdversary({ id, type })
+  })
 
 /** Returns a node's state from the sink of a decision's fact. An expired request is put back, as it was just before. */
 export function stateAtDecision(sim: Simulation, trace: RoundTrace, node: NodeId, fact: Fact): Self {
@@ -101,7 +110,7 @@ function* listCandidates(
       if ((decision?.kind !== 'acted' && decision?.kind !== 'expired') || decision.node === null) return
       if (!isEligible(decision) || (decision.kind === 'acted' && isCardNote(decision.action))) return
       const self = stateAtDecision(getSim(), trace, decision.node, decision)
-      const safeguard = isAdversary(mission, self) ? null : mission.story.safeguardOf(self, decision)
+      const safeguard = isAdversary(mission, self) ? null : mission.story.safeguardOf(self, decision, facts)
       if (safeguard === null) return
       candidates.push({
         safeguard,
@@ -133,17 +142,18 @@ function findEffect(
 }
 
 /**
- * Returns a rule that the worst fault provoked, or else one that the next worst did, or else any. Returns null if no
+ * Returns a rule that the first of `faults` provoked, or else one that the next did, or else any. Returns null if no
  * node had occasion to follow one. Only eligible decisions count.
  */
 export function* findSafeguardInSteps(
   run: TracedRun,
+  faults: readonly (TracedFault | null)[],
   isEligible: (decision: Fact) => boolean,
 ): Steps<(Candidate & { exposure: Exposure | null }) | null> {
   const candidates = (yield* listCandidates(run, isEligible)).toSorted(
     (a, b) => b.safeguard.priority - a.safeguard.priority,
   )
-  for (const fault of rankFaults(run.trace)) {
+  for (const fault of faults) {
     const isInTime = ({ incident: { decision } }: Candidate): boolean =>
       fault === null || (decision.n > fault.start.n && decision.atMs <= fault.endMs + AFTERMATH_MS)
     for (const candidate of candidates.filter(isInTime).slice(0, CANDIDATES_MAX)) {

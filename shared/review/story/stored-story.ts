@@ -2,6 +2,7 @@
 // only catalogues. A story can therefore be read in any language, also when its round can no longer be replayed.
 
 import { texts as facts } from '#text/facts'
+import { texts as faultEffects } from '#text/fault-effects'
 import { texts as faults } from '#text/faults'
 import { texts as incidentTexts } from '#text/incident'
 import { texts as story } from '#text/story'
@@ -14,7 +15,7 @@ import type { StoryStep } from '../../sim/model/view/story.ts'
 import type { ClassStory } from './class-stories.ts'
 
 /** The catalogues that a story may use besides those of its mission. */
-export const STORY_CATALOGUES = { facts, faults, incident: incidentTexts, story }
+export const STORY_CATALOGUES = { facts, 'fault-effects': faultEffects, faults, incident: incidentTexts, story }
 
 /** The fields of a diagram, which have no room for a sentence. */
 const LABEL_FIELDS = ['label', 'reply', 'role']

@@ -2,7 +2,7 @@
 //
 // The story of an incident has the fault, what the node could see, its decision and the harm, in time order. It ends
 // with a fork in which everybody follows the rules or, if that proves nothing, with the rule. The story of a safe round
-// has its worst fault, and a rule that kept the cluster safe.
+// has its worst fault, and a rule that kept the cluster safe. A fault that the instructor chose goes before any other.
 
 import { texts as t } from '#text/story'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
@@ -12,6 +12,7 @@ import { contextAt, contextOf, evidenceOf, subjectOf } from '../../analysis/inci
 import type { Evidence } from '../../analysis/incidents/involvement.ts'
 import { computeResultInSteps } from '../../analysis/round-result.ts'
 import type { ResultWatcher } from '../../analysis/round-result.ts'
+import type { TracedFault } from '../../analysis/round-trace.ts'
 import { describeIncident, describeIncidentViolation, describeOutcome } from '../../describe/incident.ts'
 import type { IncidentAccount } from '../../describe/incident.ts'
 import type { Recording } from '../../recording/format.ts'
@@ -27,7 +28,8 @@ import type { Simulation } from '../../sim/simulation.ts'
 import { cloneJson } from '../../util/json.ts'
 import { replayWithObservers } from '../debrief/observed-replay.ts'
 import type { Steps, TracedRun } from './diagram.ts'
-import { evidenceOfCard, findSafeguardInSteps, stateAtDecision } from './safeguard.ts'
+import { describeCounts, draftFaultAlone } from './fault-story.ts'
+import { evidenceOfCard, findSafeguardInSteps, rankChosenFaults, rankFaults, stateAtDecision } from './safeguard.ts'
 import { draftContext, draftFault, draftKnowledge, draftRelated, illustrateInSteps, sceneOf } from './steps.ts'
 import type { Draft } from './steps.ts'
 import { createVote } from './vote.ts'
@@ -218,17 +220,25 @@ function draftPress(run: TracedRun, press: NodeDecision) {
   return { context, evidence: evidenceOfCard(run, context, ageMs), drafts }
 }
 
-function* draftSafeguard(run: TracedRun, verdict: string | null, isEligible: (decision: Fact) => boolean) {
-  const found = yield* findSafeguardInSteps(run, isEligible)
-  if (found === null) return null
+/** Drafts the story of a rule that a node followed. With `chosen` faults, one of them must have provoked it. */
+function* draftSafeguard(
+  run: TracedRun,
+  chosen: readonly (TracedFault | null)[],
+  verdict: string | null,
+  isEligible: (decision: Fact) => boolean,
+) {
+  const isDirected = chosen.length > 0
+  const found = yield* findSafeguardInSteps(run, isDirected ? chosen : rankFaults(run.trace), isEligible)
+  if (found === null || (isDirected && found.exposure === null)) return null
   const { incident: context, exposure, safeguard } = found
   const { node, decision } = context
   const evidence = evidenceOf(run.mission, run.trace, context, exposure)
   const moment = { atMs: decision.atMs, facts: [decision] }
   const mark = { kind: 'correct', node, label: safeguard.label } as const
+  const faults = exposure === null ? [] : [draftFault(run, context, exposure, evidence)]
   const drafts: Draft[] = [
     ...draftContext(context, evidence),
-    ...(exposure === null ? [] : [draftFault(run, context, exposure, evidence)]),
+    ...faults.map(draft => (isDirected ? { ...draft, note: describeCounts(run, draft.fault ?? null) } : draft)),
     draftKnowledge(run, context, yield* stateAt(run, node, decision)),
     { ...moment, kind: 'rule', heading: t.headings.rule, sentence: safeguard.sentence, mark },
     { ...moment, kind: 'result', heading: t.headings.purpose, sentence: safeguard.result, note: verdict },
@@ -237,8 +247,9 @@ function* draftSafeguard(run: TracedRun, verdict: string | null, isEligible: (de
 }
 
 /** Returns the title of a story without an incident. Nothing shows that one rule kept the cluster safe. */
-function safeTitleOf(node: NodeId | null, verdict: string | null): string {
+function safeTitleOf(node: NodeId | null, verdict: string | null, isDirected: boolean): string {
   if (node !== null) return t.titles.correct({ node })
+  if (isDirected) return t.titles.fault
   return verdict === null ? t.titles.noDecision : t.titles.noViolation
 }
 
@@ -250,12 +261,17 @@ function* safeStory(run: TracedRun, results: ResultWatcher, last: Fact, options:
   const press = decisions.find(({ fact, mistake }) => fact === correctPress && mistake === null)
   const isEligible = ({ n, node }: Fact): boolean =>
     press ? n === press.fact : !mistakes.has(n) && node === (ownNode ?? node)
-  const found = (yield* draftSafeguard(run, verdict, isEligible)) ?? (press && draftPress(run, press))
+  // A student's own story is about their node, whichever fault it met.
+  const chosen = ownNode === undefined && press === undefined ? rankChosenFaults(run.trace) : []
+  const [worst] = chosen
+  const found =
+    (yield* draftSafeguard(run, chosen, verdict, isEligible)) ??
+    (worst === undefined ? press && draftPress(run, press) : draftFaultAlone(run, worst, last, verdict))
   const nothing = ownNode === undefined ? t.noSafeguard : t.noOwnSafeguard({ node: ownNode })
   const { context, evidence, drafts } = found ?? draftUneventful(run, last, nothing, verdict)
   const scene = sceneOf(run, context, evidence, drafts, results.incidents.findRelated(context, evidence))
   const steps = yield* illustrateInSteps(run, context, drafts, scene)
-  const title = safeTitleOf(context.node, verdict)
+  const title = safeTitleOf(context.node, verdict, worst !== undefined)
   return { title, decision: context.decision, incident: null, account: null, steps, vote: null }
 }
 

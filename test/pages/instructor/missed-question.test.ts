@@ -62,7 +62,8 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
     const lectern = await openView()
     await lectern.click('button', viewText.projection.start)
     await view.waitForNone('.frame-bottom button', poll.button)
-    await view.find('.topbar button', ONE_WAITING)
+    await advanceUntilShown(site, view, '.topbar button', ONE_WAITING)
+    expect(view.all('.frame-bottom button', poll.button)).toEqual([])
   })
 
   test("waits under Ask if only the instructor injects a lesson's faults", async () => {

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { conceptsLecture, firstLesson } from '#shared/lesson/plans/presets.ts'
 import { texts as frameText } from '#text/instructor-frame'
 import { texts } from '#text/lesson-plans'
+import { texts as errorText } from '#text/server-errors'
 import { setUpSite } from '../harness/site.ts'
 import { openClass } from './steps.ts'
 
@@ -44,6 +45,6 @@ describe('starting a lesson while another is running', () => {
   test('is refused if the page has not heard of that lesson', async () => {
     const { instructor } = await openList()
     const reply = await instructor.command({ kind: 'session', plan: firstLesson, replaces: null })
-    expect(reply).toMatchObject({ reason: { code: 'other-lesson-running' } })
+    expect(reply).toMatchObject({ reason: errorText['other-lesson-running'] })
   })
 })

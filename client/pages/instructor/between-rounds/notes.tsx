@@ -204,7 +204,7 @@ function StoryAccount({ session, story, played }: PlayedProps & { story: ClassSt
       <b>{story.title}</b>
       {story.account === null ? (
         <p>
-          <Emphasis text={story.steps.find(({ kind }) => kind === 'rule')?.sentence ?? ''} />
+          <Emphasis text={(story.steps.find(({ kind }) => kind === 'rule') ?? story.steps[0])?.sentence ?? ''} />
         </p>
       ) : (
         <IncidentSummary account={story.account} />

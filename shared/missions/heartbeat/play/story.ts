@@ -182,14 +182,37 @@ function describeAlternative(
   return suspicion !== undefined && isAfterTimeout(suspicion) ? { text: t.timedOut({ peer }), facts: [] } : null
 }
 
-function safeguardOf(self: Self, fact: HeartbeatFact, t: StoryText['safeguards']): Safeguard | null {
+/** Returns the peer's crash, or else its pause, that lasted into the silence before a suspicion. */
+function findSilencer(facts: readonly HeartbeatFact[], suspicion: HeartbeatFact, pair: Pick<Focus, 'node' | 'peer'>) {
+  const past = facts.slice(0, suspicion.n)
+  const heardAt = past.findLast(fact => isHeartbeatArrival(fact, pair))?.n ?? -1
+  const ofPeer = past.filter(({ node }) => node === pair.peer)
+  function findStop(kind: 'crashed' | 'paused', endKind: 'restarted' | 'resumed'): HeartbeatFact | undefined {
+    const stop = ofPeer.findLast(fact => fact.kind === kind)
+    const end = stop && ofPeer.find(fact => fact.kind === endKind && fact.n > stop.n)
+    return end !== undefined && end.n < heardAt ? undefined : stop
+  }
+  return findStop('crashed', 'restarted') ?? findStop('paused', 'resumed')
+}
+
+function safeguardOf(
+  self: Self,
+  fact: HeartbeatFact,
+  facts: readonly HeartbeatFact[],
+  t: StoryText['safeguards'],
+): Safeguard | null {
   if (fact.kind !== 'acted') return null
   const { node, action } = fact
   if (action.kind === 'reply') return safeguard(t.reply, { node }, 0)
   if (!('peer' in action)) return null
   const { kind, peer }: { kind: string; peer: string } = action
   if (kind === 'trust' && suspects(self, peer)) return safeguard(t.trust, { node, peer }, 1)
-  if (kind !== 'suspect' || silenceMs(self, peer) < silenceLimitMs(self, peer) || !hasQuorum(self, peer)) return null
+  if (kind !== 'suspect' || silenceMs(self, peer) < silenceLimitMs(self, peer)) return null
+  // The mission's point: the timeout cannot tell a live peer from a dead one.
+  const silencer = findSilencer(facts, fact, { node, peer })
+  if (silencer?.kind !== 'crashed')
+    return safeguard(t.falseSuspicion, { node, peer, isPaused: silencer !== undefined }, 3)
+  if (!hasQuorum(self, peer)) return null
   // A restart helps only if it goes to a peer that is not silent too.
   const others = self.peers.filter(other => other !== peer && !suspects(self, other))
   const hearsOthers = others.length > 0 && others.every(other => silenceMs(self, other) < self.timings.normalGapMs)
@@ -216,5 +239,9 @@ export const createStory = (t: StoryText): MissionStory<HeartbeatTypes> => ({
       : findNeedlessRestart(incident),
   describeAlternative: (incident, fork, firstChanged) =>
     describeAlternative(incident, fork, firstChanged, t.alternatives),
-  safeguardOf: (self, fact) => safeguardOf(self, fact, t.safeguards),
+  findProvocation(incident) {
+    const focus = focusOf(incident)
+    return findSilencer(incident.facts, findRefutedSuspicion(incident, focus) ?? incident.decision, focus)
+  },
+  safeguardOf: (self, fact, facts) => safeguardOf(self, fact, facts, t.safeguards),
 })

@@ -131,6 +131,16 @@ function describeSource({ facts }: StoreIncident, read: Reply, t: StoryText): St
 }
 
 /** Names the operation that was missed, and explains a stale value that was written later or has the same counter. */
+/** Says so if the quorums of a stale request need not overlap. That explains a violation without a culprit. */
+function describeQuorums({ facts }: StoreIncident, older: Reply, t: StoryText): Statement<QuorumStoreTypes>[] {
+  const arrival = arrivalOfRequest(facts, older)
+  if (arrival === undefined) return []
+  const { readQuorum, writeQuorum } = arrival.operation
+  const replicas = new Set(sentIn(facts).flatMap(({ node, to }) => [node, to])).size
+  if (readQuorum + writeQuorum > replicas) return []
+  return [{ text: t.noOverlap({ readQuorum, writeQuorum, replicas }), facts: [arrival] }]
+}
+
 function describeContext(incident: StoreIncident, t: StoryText): Statement<QuorumStoreTypes>[] {
   const { facts, request } = incident
   const { newer, older } = findConflict(incident) ?? {}
@@ -139,6 +149,8 @@ function describeContext(incident: StoreIncident, t: StoryText): Statement<Quoru
     request === newer.request
       ? describeSource(incident, newer, t)
       : [{ text: t.earlier(valuesOf(facts, newer)), facts: [newer] }]
+  const quorums = incident.node === null ? describeQuorums(incident, older, t) : []
+  if (quorums.length > 0) return [...missed.slice(0, 1), ...quorums]
   const [newerStore, olderStore] = [newer, older].map(({ reply }) =>
     sentIn(facts).find(({ body }) => body.kind === 'store' && body.operationId === reply.version[1]),
   )

@@ -87,6 +87,9 @@ export interface MissionStory<S extends MissionTypes = MissionTypes> {
   describeAlternative(incident: IncidentContext<S>, fork: readonly Fact<S>[], firstChanged: number): Statement<S> | null
   /** Returns the pause, crash or change of clock without which a safeguard would not have been needed, if any. */
   findProvocation?(incident: IncidentContext<S>): Fact | undefined
-  /** Called for each correct action and each expired request of a safe round, with the node's state just before it. */
-  safeguardOf(self: Self<S>, fact: FactOf<'acted' | 'expired', S>): Safeguard | null
+  /**
+   * Called for each correct action and each expired request of a safe round, with the node's state just before it, and
+   * all facts of the round.
+   */
+  safeguardOf(self: Self<S>, fact: FactOf<'acted' | 'expired', S>, facts: readonly Fact<S>[]): Safeguard | null
 }

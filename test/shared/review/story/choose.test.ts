@@ -26,7 +26,7 @@ const incidentOf = (id: string): Incident =>
 const nameOf = (story: StoredStory | null) =>
   story && (story.cluster === null ? 'example' : (story.incident?.id ?? `correct in ${story.cluster}`))
 
-/** Chooses among clusters that have the incidents with these ids. */
+/** Chooses among clusters that have the incidents with these ids. `directed` stands for a fault of the instructor's. */
 async function choose(...clusters: string[][]) {
   let buildCount = 0
   const source: StorySource = {
@@ -34,7 +34,9 @@ async function choose(...clusters: string[][]) {
     surveys: clusters.map((ids, cluster) => ({
       cluster,
       result: { ...INITIAL_RESULT, safety: { ...INITIAL_RESULT.safety, causes: ids.length } },
-      outlines: ids.map(incidentOf),
+      outlines: ids.filter(id => id !== 'directed').map(incidentOf),
+      blameless: ids.find(id => id.startsWith('blameless')) ?? null,
+      isDirected: ids.includes('directed'),
     })),
     isClean: async (_, { id }) => incidentOf(id).isClean,
     async build(request) {
@@ -71,6 +73,18 @@ describe("a class's stories", () => {
 
   test("are the example and a safe cluster's correct decision if no incident is projectable", async () => {
     expect((await choose(['central unclean'], [])).names).toEqual([['example', 'correct in 1'], []])
+  })
+
+  test("open on the instructor's fault if no incident is projectable, with the example on offer", async () => {
+    expect((await choose([], ['directed'])).names).toEqual([['correct in 1', 'example'], []])
+  })
+
+  test("have the instructor's fault in place of the example after a side issue", async () => {
+    expect((await choose(['side'], ['directed'])).names).toEqual([['side', 'correct in 1'], []])
+  })
+
+  test('have no example beside a violation for which nobody is to blame', async () => {
+    expect((await choose(['directed'], ['blameless unclean'])).names[0]).toEqual(['blameless unclean'])
   })
 
   test('cost a bounded number of replays', async () => {
