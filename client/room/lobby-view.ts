@@ -55,7 +55,7 @@ export interface LobbyView {
   chosen: { readonly [name: string]: number }
   /** The start position. Undefined for the mission's normal start. */
   position?: string | undefined
-  /** Whether the running lesson replaces the mission's fault plan, or has none. */
+  /** Whether the round has other faults than the mission's plan, or none. */
   lacksMissionFaults?: boolean
   paused: boolean
   /** Why the server paused the round by itself, if it did: a `PauseReason`. */

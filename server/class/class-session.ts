@@ -23,6 +23,7 @@ import { UserRateLimits } from './attendance/user-rate-limits.ts'
 import { CommandDeduplicator, instructorAuthor, studentAuthor } from './commands/command-deduplicator.ts'
 import { deleteOrphanedWork, endTrial } from './commands/roster.ts'
 import type { CommandContext } from './commands/run-command.ts'
+import { planMessageOf } from './commands/setup-commands.ts'
 import { Connections } from './attendance/connections.ts'
 import type { REMOVAL_REASONS } from './attendance/connections.ts'
 import { AutoResume } from './auto-resume.ts'
@@ -318,7 +319,7 @@ export class ClassSession implements CommandContext {
   #sendPlans(connections: Iterable<Connection>): void {
     const progress = { running: this.record.session ?? null, nowMs: this.recordStore.wallMs() }
     for (const connection of connections) {
-      connection.send('plan', { plan: this.record.plan ?? null })
+      connection.send('plan', planMessageOf(this.record))
       connection.send('session', progress)
     }
   }

@@ -68,8 +68,9 @@ export function lobbyFields({
     clusterSize: record.setup.clusterSize,
     minutes: roundMinutesOf(record.setup),
     position: record.setup.position ?? '',
-    // A plan that the instructor chooses for a single round stays hidden.
-    lacksMissionFaults: record.session !== undefined && currentFaultsOf(record.session) !== 'mission',
+    // Which plan replaces the mission's stays hidden.
+    lacksMissionFaults:
+      record.session === undefined ? record.plan !== undefined : currentFaultsOf(record.session) !== 'mission',
     paused,
     loadState,
     recordedSimVersion: simVersions?.recorded ?? 0,

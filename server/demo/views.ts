@@ -1,5 +1,6 @@
 // Connects pages to the demo class through message ports. It does for them what `ClassRoom` does for WebSockets.
 
+import { findOutage } from '#shared/outages/index.ts'
 import { missionIdsOf } from '#shared/lesson/plans/rounds.ts'
 import { missions, loadMission } from '#platform'
 import type { PortMessageToClient, PortMessageToServer } from '#shared/wire/demo.ts'
@@ -36,6 +37,7 @@ async function loadChosenMission(message: BrowserMessage): Promise<void> {
   if (message.type !== 'command') return
   const { command } = message.body
   if (command.kind === 'set-up') await loadMission(command.missionId)
+  if (command.kind === 'outage') await loadMission(findOutage(command.id)?.missionId ?? '')
   const lesson = command.kind === 'session' || command.kind === 'session-edit' ? command.plan : null
   if (lesson !== null) await Promise.all(missionIdsOf(lesson).map(id => loadMission(id)))
 }

@@ -1,6 +1,5 @@
 // Phase transitions of a class: lobby, briefing, round, debrief and closed.
 
-import type { FaultPlan } from '../chaos/plan.ts'
 import { parameterRange, nodeCountOf } from '../sim/create-world.ts'
 import type { Seed } from '../sim/model/types.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
@@ -94,16 +93,6 @@ export function dropUnknownParameters(missions: MissionsById, record: ClassRecor
   const known = missions[missionId]?.setup.parameters ?? {}
   const remaining = Object.entries(chosen).filter(([name]) => Object.hasOwn(known, name))
   return { ...record, setup: { ...record.setup, chosen: Object.fromEntries(remaining) } }
-}
-
-/**
- * Sets the fault plan for the next rounds, between rounds. Null restores the mission's default. The plan is checked
- * against the mission only when a round starts with it.
- */
-export function setFaultPlan(record: ClassRecord, plan: FaultPlan | null): ClassChange {
-  if (record.phase === 'round' || record.phase === 'closed') return rejectChange({ code: 'plan-locked' })
-  const { plan: _before, ...rest } = record
-  return acceptChange(plan === null ? rest : { ...rest, plan })
 }
 
 /** Moves from the lobby or debrief to the briefing, and forms clusters from the connected students. */

@@ -106,6 +106,7 @@ export type ServerError =
   | { code: 'mission-locked' }
   | { code: 'round-not-playable' }
   | { code: 'plan-locked' }
+  | { code: 'faults-reset' }
   | { code: 'cluster-size-out-of-range'; min: number; max: number }
   | { code: 'position-not-found'; mission: string; position: string; known: readonly string[] }
   | { code: 'position-size-mismatch'; position: string; required: number; actual: number }

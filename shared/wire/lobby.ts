@@ -112,7 +112,7 @@ export const Lobby = schema(
     chosen: t.array(LobbyParameter),
     /** The start position of the next round, or '' for the mission's initial state. */
     position: t.string(),
-    /** Whether the running lesson replaces the mission's fault plan, or has none. */
+    /** Whether the round has other faults than the mission's plan, or none. */
     lacksMissionFaults: t.boolean(),
     paused: t.boolean(),
     /** Why the server paused the round by itself, if it did. */

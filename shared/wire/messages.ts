@@ -90,12 +90,17 @@ export interface MessagesToServer {
 }
 
 export type InstructorCommand =
-  /** Configures the next round. `minutes` is its wall-clock length and defaults to five. */
-  | ({ kind: 'set-up' } & Omit<RoundSetup, 'rules'>)
+  /**
+   * Configures the next round. `minutes` is its wall-clock length and defaults to five. A class in a briefing returns to
+   * the lobby, unless `keepsBriefing` is set.
+   */
+  | ({ kind: 'set-up'; keepsBriefing?: true | undefined } & Omit<RoundSetup, 'rules'>)
   /** Moves from the lobby or debrief to the briefing. Students keep their seats. */
   | { kind: 'brief' }
   /** Sets the fault plan for the following rounds, between rounds. Null restores the mission's own plans. */
   | { kind: 'plan'; plan: FaultPlan | null }
+  /** Sets the mission, size, parameters and faults of the following rounds to those of a real outage. */
+  | { kind: 'outage'; id: string }
   /** Moves from the briefing to the round. `chaos` says whether the fault plan runs automatically. */
   | { kind: 'start'; chaos: boolean }
   | { kind: 'pause' }
@@ -197,7 +202,7 @@ export interface MessagesToClient extends SeatMessages {
   /**
    * To instructors, on joining and on change: the fault plan for the next rounds, or null for the mission's default.
    */
-  plan: { plan: FaultPlan | null }
+  plan: { plan: FaultPlan | null; outage?: string }
   /** To instructors, on joining and on change: the lesson plan that the class follows. */
   session: LessonUpdate
   /** To instructors: the full state and history of every cluster in the round. */
@@ -349,7 +354,7 @@ export interface ProjectorView {
   mission: string
   /** The start position. Absent for the mission's initial state. */
   position?: string
-  /** Present if the running lesson replaces the mission's fault plan, or has none. */
+  /** Present if the round has other faults than the mission's plan, or none. */
   lacksMissionFaults?: true
   stage?: Stage
   level: Level

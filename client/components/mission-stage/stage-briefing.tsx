@@ -12,7 +12,7 @@ interface BriefedRound {
   stage?: Stage | undefined
   position?: string | undefined
   isSelfPaced?: boolean
-  /** Whether the running lesson replaces the mission's fault plan, or has none. */
+  /** Whether the round has other faults than the mission's plan, or none. */
   lacksMissionFaults?: boolean
 }
 

@@ -1,15 +1,6 @@
 import { logger, newSecret, missions } from '#platform'
-import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { studentsToSeat } from '#shared/classroom/seats.ts'
-import {
-  closeClass,
-  configureRound,
-  setFaultPlan,
-  sharesSeed,
-  startBriefing,
-  startRound,
-  setOptions,
-} from '#shared/classroom/class-phases.ts'
+import { closeClass, sharesSeed, startBriefing, startRound, setOptions } from '#shared/classroom/class-phases.ts'
 import { renameStudent } from '#shared/classroom/students.ts'
 import { rejectChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord, CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
@@ -28,6 +19,7 @@ import { validateCustomPlan } from './plan-commands.ts'
 import { moveToSeat, sendInstructorMessage, setStandIn } from './roster.ts'
 import type { RosterContext } from './roster.ts'
 import { runRoundCommand } from './round-commands.ts'
+import { runSetupCommand } from './setup-commands.ts'
 import {
   beginLesson,
   blankProjector,
@@ -109,10 +101,10 @@ export async function runCommand(
   command: InstructorCommand,
 ): Promise<ServerError | Rejection | null> {
   switch (command.kind) {
-    case 'set-up': {
-      const { kind: _kind, ...settings } = command
-      return applyChange(context, commandId, record => configureRound(missions, record, settings))
-    }
+    case 'set-up':
+    case 'plan':
+    case 'outage':
+      return runSetupCommand(context, commandId, command)
     case 'brief': {
       const hadQuestion = context.record.question !== undefined
       const refusal = await applyChange(context, commandId, record =>
@@ -122,8 +114,6 @@ export async function runCommand(
       if (hadQuestion && refusal === null) context.questions.sendToAll()
       return refusal
     }
-    case 'plan':
-      return setPlan(context, commandId, command.plan)
     case 'start':
       return runStartCommand(context, commandId, command.chaos)
     case 'move':
@@ -194,17 +184,6 @@ export async function runCommand(
 /** Returns whether the round has ended, but the write that starts its debrief has failed. */
 const hasMissedDebrief = ({ record, round, rounds }: CommandContext): boolean =>
   record.phase === 'round' && round?.number === record.round && round.over && !rounds.isClosing
-
-/** Sets the fault plan for the next rounds. Only instructors are notified. */
-async function setPlan(
-  context: CommandContext,
-  commandId: CommandOrigin,
-  chosen: FaultPlan | null,
-): Promise<ServerError | null> {
-  const refusal = await applyChangeSilently(context, commandId, record => setFaultPlan(record, chosen))
-  if (refusal === null) context.connections.sendToInstructors('plan', { plan: context.record.plan ?? null })
-  return refusal
-}
 
 async function runStartCommand(
   context: CommandContext,

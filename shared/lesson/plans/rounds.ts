@@ -3,7 +3,7 @@
 import type { FaultChoice } from '../../chaos/fault-choice.ts'
 import type { CuePosition, LessonPlan, RoundCue, RunningLesson } from '../../classroom/lesson/plan.ts'
 import { lacksMission } from '../topics.ts'
-import { mapCues, storedCueAt } from './cues.ts'
+import { storedCueAt } from './cues.ts'
 
 const roundsOf = ({ steps }: LessonPlan): RoundCue[] =>
   steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
@@ -51,12 +51,3 @@ export const currentFaultsOf = ({ plan, at }: RunningLesson): FaultChoice => rou
 /** Returns the round with other faults. The mission's are stored as no choice at all. */
 export const withFaults = ({ faults: _before, ...round }: RoundCue, faults: FaultChoice): RoundCue =>
   faults === 'mission' ? round : { ...round, faults }
-
-export const withFaultsInAllRounds = (plan: LessonPlan, faults: FaultChoice): LessonPlan =>
-  mapCues(plan, cue => (cue.kind === 'round' ? withFaults(cue, faults) : cue))
-
-/** Returns whether a lesson has rounds, and only the instructor injects faults in them. */
-export function hasNoPlannedFaults(plan: LessonPlan): boolean {
-  const rounds = roundsOf(plan)
-  return rounds.length > 0 && rounds.every(({ faults }) => faults === 'none')
-}

@@ -2,7 +2,8 @@
 // including after a restart. Each key press of the instructor is a single change of that record, even if it also sets
 // up a round.
 
-import { startBriefing, setFaultPlan, configureRound } from '../../classroom/class-phases.ts'
+import { startBriefing, configureRound } from '../../classroom/class-phases.ts'
+import { chooseFaults } from '../../classroom/class-faults.ts'
 import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '../../classroom/class-record.ts'
 import { isPracticeRound, roundNumberOf } from '../../classroom/practice.ts'
@@ -48,7 +49,6 @@ import { findUnknownIdInPlan, findUnknownId } from './unknown-ids.ts'
 import type { ServerError } from '../../wire/errors.ts'
 import { findMission } from '../../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../../sim/model/missions-by-id.ts'
-import { planOfChoice } from '../../chaos/fault-choice.ts'
 import { faultsOfRound, scheduleRounds, setupOfRound } from './round-setup.ts'
 import {
   currentFaultsOf,
@@ -360,7 +360,7 @@ function briefRound(
   const configured = configureCue(missions, record, plan, timed)
   if (!configured.ok) return configured
   const { clusterSize, position: startPosition } = configured.record.setup
-  const planned = setFaultPlan(configured.record, planOfChoice(faultsOfRound(round, { clusterSize })))
+  const planned = chooseFaults(configured.record, faultsOfRound(round, { clusterSize }))
   if (!planned.ok) return planned
   // A class that is already in a briefing retains its seating, which the instructor may have changed.
   return record.phase === 'briefing' &&

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { readPlanFile } from '#client/pages/instructor/faults/plans.ts'
+import { readPlanFile } from '#client/model/faults/plan-file.ts'
+import { missions } from '#shared/missions/index.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 
@@ -10,7 +11,7 @@ const planOf = (title: string): FaultPlan => ({
   seed: null,
   steps: [],
 })
-const read = (content: BlobPart) => readPlanFile(new File([content], 'plan.json'), {})
+const read = (content: BlobPart) => readPlanFile(new File([content], 'plan.json'), missions['election']!)
 
 describe('the file of a fault plan', () => {
   test('is read in UTF-16 with a byte order mark', async () => {

@@ -62,7 +62,14 @@ export async function stepThroughStory(page: Page, projector: Page, nextLabel?: 
 export async function chooseSingleRound(page: Page, missionId: string): Promise<void> {
   await page.getByRole('radio', { name: /^Single round/ }).check()
   await page.getByRole('combobox', { name: 'Mission' }).selectOption(missionId)
-  await page.getByRole('checkbox', { name: 'Only you' }).check()
+  await chooseFaults(page, 'None')
+  await page.getByRole('button', { name: 'Faults None' }).waitFor()
+}
+
+/** Chooses the entry of the Faults list whose name contains `name`. */
+export async function chooseFaults(page: Page, name: string): Promise<void> {
+  await page.locator('.faults-choice').click()
+  await page.locator('.fault-sources').getByRole('button', { name }).click()
 }
 
 /** Opens the list of lessons from the lobby. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { encodePlan } from '#shared/chaos/plan.ts'
 import { texts as commonText } from '#text/common'
 import { texts as effectText } from '#text/fault-effects'
 import { texts as faultText } from '#text/faults'
+import { texts as listText } from '#text/fault-list'
 import { texts } from '#text/instructor'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as refusalText } from '#text/refusals'
@@ -11,7 +11,7 @@ import { planFragmentOf } from '../../client/model/faults/plan-link.ts'
 import { advanceToSimTime, endedFaultIds, makePlan, partitionStep, startedFaults } from '../../server/harness/chaos.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
-import { advanceUntilShown, heal, openClass, openFault, openPausedRound, setAdvanced, showSection } from './steps.ts'
+import { advanceUntilShown, heal, openClass, openFault, openPausedRound, showSection } from './steps.ts'
 
 const { partition, loss, latency, crash, duplicate } = faultText.types
 const ALL = [...'ABCDE']
@@ -202,20 +202,6 @@ describe('injecting faults', () => {
     const expectCount = (view: Tab, selector: string, count: number) =>
       expect.poll(() => view.all(selector).length).toBe(count)
 
-    test('from a file is refused with the place of an error, or chosen', async () => {
-      const file = new File([encodePlan(makePlan([partitionStep(0, { durationMs: 30_000 })]))], 'plan.json')
-      const other = await openClass(site)
-      await other.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 })
-      const lobby = await other.openView()
-      await lobby.click('radio', texts.activities.single[0])
-      await setAdvanced(lobby)
-      const broken = new File([(await file.text()).replace('30000', '"long"')], 'broken.json')
-      await lobby.user.upload(await lobby.find('.setup-file input'), broken)
-      await lobby.find('[role="alert"]', 'broken.json: steps[0].durationMs')
-      await lobby.user.upload(await lobby.find('.setup-file input'), file)
-      await other.instructor.first('plan', ({ plan }) => plan?.steps.length === 1)
-    })
-
     test('lists its coming faults, and one that is cancelled stays so after a reload', async () => {
       const { view } = await openPausedRound(site, 0, 'heartbeat', true)
       await view.find('.coming-faults summary', viewText.coming.title({ count: 4 }))
@@ -233,10 +219,8 @@ describe('injecting faults', () => {
       expect(other.url.hash).toBe('')
       await other.click('radio', /^No/)
       await other.click('button', texts.open.button)
-      await other.select(texts.setup.mission, 'election')
-      await setAdvanced(other)
       await other.click('button', texts.setup.useLink({ title }))
-      await other.waitForText(texts.setup.ofFile({ plan: title, faults: texts.setup.faults({ count: 1 }) }))
+      await other.find('.faults-choice', title)
       await (await site.visit('/instructor#plan=AAAA')).waitForText(texts.plans.brokenLink)
     })
 
@@ -245,16 +229,14 @@ describe('injecting faults', () => {
       await command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 })
       const view = await openView()
       await view.click('radio', texts.activities.single[0])
-      await setAdvanced(view)
-      await view.click('radio', texts.setup.who.random)
-      await view.findByRole('radio', { name: texts.setup.who.random, checked: true })
+      await view.user.click(await view.find('.faults-choice'))
+      await view.user.click(await view.find('.fault-sources button', listText.sources.random.name))
+      await instructor.first('plan', ({ plan }) => plan !== null)
       for (const name of [lessonPlanText.next.brief, lessonPlanText.next.start]) await view.click('button', name)
       await showSection(view, 'invariants')
       await expect.poll(() => view.all('.coming-faults li').length).toBeGreaterThan(5)
       await site.clock.advanceUntil('a fault', () => startedFaults(instructor)[0])
       await command({ kind: 'pause' })
-      // The server decides which plan runs, whatever this browser has stored.
-      view.profile.localStorage.setItem('netsplit-host-plan', 'off')
       await view.reload()
       await showSection(view, 'invariants')
       await expect.poll(() => view.all('.coming-faults li').length).toBeGreaterThan(2)

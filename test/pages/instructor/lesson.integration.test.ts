@@ -149,7 +149,7 @@ describe('a lesson', () => {
     const { view } = await endFirstRoundEarly()
     await showDrawerSection(view, 'round')
     await view.findByRole('radiogroup', { name: texts.setup.nodes })
-    for (const label of [controlText.minutes.label, texts.setup.breaker, stageText.names.challenge, next.brief])
+    for (const label of [controlText.minutes.label, stageText.names.challenge, next.brief])
       expect(view.texts('.drawer-round').join()).not.toContain(label)
   })
 

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
-import { withFaultsInAllRounds } from '#shared/lesson/plans/rounds.ts'
 import { texts } from '#text/instructor'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as studentText } from '#text/students'
@@ -144,13 +143,6 @@ describe("the instructor's lobby", () => {
     await view.findByRole('radio', { name: /^Week one/, checked: true })
     await view.click('button', lessonPlanText.next.puzzle)
     expect((await startedPlan())?.title).toBe('Week one')
-  })
-
-  test('keeps the first lesson and removes its faults if only the instructor injects any', async () => {
-    const { view, startedPlan } = await openLobby()
-    await view.click('checkbox', texts.setup.ownFaults)
-    await pressSpaceFor(view, lessonPlanText.next.puzzle)
-    expect(await startedPlan()).toEqual(withFaultsInAllRounds(firstLesson, 'none'))
   })
 
   test("hides the co-instructor's link until it is asked for", async () => {

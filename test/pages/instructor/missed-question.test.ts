@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
-import { withFaultsInAllRounds } from '#shared/lesson/plans/rounds.ts'
+import { withFaultsInAllRounds } from '../../helpers/lesson-faults.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as lessonPlanText } from '#text/lesson-plans'

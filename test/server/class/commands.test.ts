@@ -242,6 +242,8 @@ describe('a lesson without commands', () => {
 describe("a class's own fault plan", () => {
   test('is sent only to instructors, without an update of the lobby', async () => {
     const { session, instructor, ada, run } = await openSmallClass('briefing')
+    // A briefing tells students that the mission's plan is replaced, and no more.
+    await run({ kind: 'plan', plan: planFor('B') })
     const changed = vi.spyOn(session.events, 'changed')
     await run({ kind: 'plan', plan: planFor('A') })
     expect([instructor.received.plan?.at(-1), ada.received.plan, changed.mock.calls]).toEqual([

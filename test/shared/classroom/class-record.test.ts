@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { recordAppliedCommand } from '#shared/classroom/class-record.ts'
+import { chooseFaults } from '#shared/classroom/class-faults.ts'
 import {
   createClassRecord,
   startBriefing,
-  setFaultPlan,
   closeClass,
   dropUnknownParameters,
   sharesSeed,
@@ -324,7 +324,7 @@ describe('ClassRecord', () => {
       seed: null,
       steps: [{ do: 'halt', atMs: 1 }],
     }
-    const chosen = unwrap(setFaultPlan(createClass(3), plan))
+    const chosen = unwrap(chooseFaults(createClass(3), { plan }))
     const playing = unwrap(
       startRound(
         missions,
@@ -336,10 +336,10 @@ describe('ClassRecord', () => {
     )
     expect(playing.playing?.plan).toEqual(plan)
     expect([
-      rejectionOf(setFaultPlan(playing, null)),
-      rejectionOf(setFaultPlan(unwrap(closeClass(chosen)), null)),
+      rejectionOf(chooseFaults(playing, 'mission')),
+      rejectionOf(chooseFaults(unwrap(closeClass(chosen)), 'mission')),
     ]).toEqual([{ code: 'plan-locked' }, { code: 'plan-locked' }])
-    const after = unwrap(setFaultPlan(unwrap(startDebrief(playing)), null))
+    const after = unwrap(chooseFaults(unwrap(startDebrief(playing)), 'mission'))
     expect(after).not.toHaveProperty('plan')
     expect(after.playing?.plan).toEqual(plan)
     expect(

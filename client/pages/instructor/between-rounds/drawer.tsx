@@ -26,8 +26,7 @@ import { texts as instructorTexts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
 import { openPoll } from '../lesson/poll/poll-sheet.tsx'
 import { LessonPlansButton, LessonStrip, ShortenControls } from '../lesson/strip.tsx'
-import { MissionField, SetupForm, StageField } from '../setup/setup.tsx'
-import { selectMission } from '../setup/round-setup.ts'
+import { SetupForm, StageField } from '../setup/setup.tsx'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
 import { pathTo } from '../../../navigation/paths.ts'
@@ -46,7 +45,7 @@ type Section = keyof typeof texts.sections
 
 interface DrawerProps extends SessionProps {
   played: PlayedRound | null
-  /** The lobby has its own controls for the lesson, the mission and the stage. */
+  /** The lobby has its own controls for the lesson and the stage. */
   isInLobby?: boolean
 }
 
@@ -92,12 +91,7 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
     case 'round':
       return (
         <>
-          {!isInLobby && running === null && (
-            <>
-              <MissionField current={lobby.missionId} onChoose={missionId => selectMission(props, missionId)} />
-              <StageField {...props} />
-            </>
-          )}
+          {!isInLobby && running === null && <StageField {...props} />}
           <SetupForm {...props} />
           {lobby.phase === 'debrief' && running === null && (
             <Button iconAfter="right" onClick={() => void session.command({ kind: 'brief' })}>

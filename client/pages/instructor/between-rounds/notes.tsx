@@ -33,7 +33,10 @@ import { questionStatus } from '../lesson/round-questions.ts'
 import { hasPausedVote, pausedVoteOf } from '../lesson/votes.ts'
 import { useDescribedQuestion } from '../lesson/puzzle.ts'
 import { formatStepTimeLeft } from '../lesson/strip.tsx'
-import { OwnFaultsField, describeFaultPlan } from '../setup/setup.tsx'
+import { nameOfChoice } from '../../../model/faults/chosen-faults.ts'
+import { chosenFaults, RoundFaults } from '../setup/round-faults.tsx'
+import { selectMission } from '../setup/round-setup.ts'
+import { LinkedPlanOffer, MissionField } from '../setup/setup.tsx'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { PrivateNotes, QuestionNotes } from '../lesson/material/parts.tsx'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
@@ -160,13 +163,42 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
         <Note title={lessonPlanText.cues.home} text={texts.homework} />
       )}
       {slideKind === 'sheet' && <Note title={texts.afterwards} text={texts.grades} />}
-      {lobby.phase === 'briefing' && slideKind === undefined && (
-        <>
-          <Note title={texts.faults} text={describeFaultPlan(session, lobby)} />
-          <OwnFaultsField session={session} lobby={lobby} />
-          <RunbookList session={session} />
-        </>
+      {lobby.phase === 'briefing' && slideKind === undefined && <BriefingNotes session={session} lobby={lobby} />}
+      {lobby.phase === 'debrief' && running === null && question === null && (
+        <section class="next-round" aria-label={texts.nextRound}>
+          <h2>{texts.nextRound}</h2>
+          <SingleRoundFields session={session} lobby={lobby} />
+        </section>
       )}
+    </>
+  )
+}
+
+function SingleRoundFields(props: SessionProps) {
+  return (
+    <>
+      <MissionField current={props.lobby.missionId} onChoose={missionId => selectMission(props, missionId)} />
+      <RoundFaults {...props} />
+      <LinkedPlanOffer {...props} />
+    </>
+  )
+}
+
+/** The faults of the briefed round. A single round's can be changed here, and so can its mission. */
+function BriefingNotes({ session, lobby }: SessionProps) {
+  const faults = chosenFaults(session)
+  if (faults === null) return null
+  const isSingle = session.runningPlan.value === null
+  return (
+    <>
+      {isSingle ? (
+        <div class="next-round">
+          <SingleRoundFields session={session} lobby={lobby} />
+        </div>
+      ) : (
+        <Note title={texts.faults} text={nameOfChoice(faults)} />
+      )}
+      {(!isSingle || faults === 'mission') && <RunbookList session={session} />}
     </>
   )
 }

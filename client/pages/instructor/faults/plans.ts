@@ -1,34 +1,23 @@
-// Client-side state and file handling for fault plans. The server holds the plan that the next rounds will run.
+// What earlier versions left for the faults of single rounds: a plan in a link, and a setting in the browser.
 
 import { signal } from '@preact/signals'
-import { randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
-import type { PlanTarget } from '#shared/chaos/validate-plan.ts'
-import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
-import { decodeText } from '#shared/util/decode-text.ts'
-import { texts as commonTexts } from '#text/common'
 import { texts } from '#text/instructor'
-import { decodePlanFragment, readPlan } from '../../../model/faults/read-plan.ts'
-import { planFileName, saveFile } from '../../../storage/save-file.ts'
+import type { LoadedPlan } from '../../../model/faults/plan-file.ts'
+import { decodePlanFragment } from '../../../model/faults/read-plan.ts'
 import { replaceUrl } from '../../../storage/history-entry.ts'
-import { nodeCountOf } from '#shared/sim/create-world.ts'
-import { loadItem, writeItem } from '../../../storage/safe-storage.ts'
+import { loadItem, tryOr } from '../../../storage/safe-storage.ts'
 
-const STORAGE_KEY = 'netsplit-host-plan'
-const SEED_MAX = 100_000
+/** Up to version 3.0, the browser stored `off` here if single rounds were to have no planned faults. */
+const AUTO_RUN_KEY = 'netsplit-host-plan'
 
-/** Whether the fault plan runs automatically. Sent when a round starts, and persisted in local storage. */
-export const shouldAutoRunPlan = signal(loadItem(STORAGE_KEY) !== 'off')
-export function setAutoRunPlan(enabled: boolean): void {
-  shouldAutoRunPlan.value = enabled
-  // Without storage, the setting lasts until the page is closed.
-  writeItem(STORAGE_KEY, enabled ? 'on' : 'off')
+/** Returns whether that setting is off, and forgets it: from then on the class stores the choice. */
+export function takeStoredNoFaults(): boolean {
+  const isOff = loadItem(AUTO_RUN_KEY) === 'off'
+  tryOr(() => localStorage.removeItem(AUTO_RUN_KEY), undefined)
+  return isOff
 }
 
-/** A plan read from a file or link, or the error from reading it. */
-export type LoadedPlan = { plan: FaultPlan; error: null } | { plan: null; error: string }
 /** The plan of the link that opened this page, until it is used. */
 export const loadedPlan = signal<LoadedPlan | null>(null)
 
@@ -40,37 +29,4 @@ export async function takePlanFromUrl(): Promise<void> {
   loadedPlan.value = result.ok
     ? { plan: result.plan, error: null }
     : { plan: null, error: result.error === null ? texts.plans.brokenLink : formatPlanError(result.error) }
-}
-
-const randomPlanTitle = (seed: number | null): string => texts.plans.randomTitle({ seed: seed ?? 0 })
-export const isRandomPlan = (plan: FaultPlan): boolean => plan.title === randomPlanTitle(plan.seed)
-
-/**
- * Returns a new random plan within the mission's limits. In a long round, the server extends it using the same seed.
- */
-export function createRandomPlan(mission: Mission, clusterSize: number): FaultPlan {
-  const seed = 1 + Math.floor(Math.random() * SEED_MAX)
-  return {
-    format: PLAN_FORMAT,
-    title: randomPlanTitle(seed),
-    missionId: mission.id,
-    seed,
-    steps: randomStepsForLap(mission, seed, nodeCountOf(mission, clusterSize)),
-  }
-}
-
-/** Reads and validates a plan from a local file. A validation error includes the path of the field. */
-export async function readPlanFile(file: File, use: PlanTarget): Promise<LoadedPlan> {
-  const bytes = await file.arrayBuffer().catch(() => null)
-  if (bytes === null) return { plan: null, error: texts.plans.unreadable({ name: file.name }) }
-  const text = decodeText(new Uint8Array(bytes))
-  if (text === null) return { plan: null, error: `${file.name}: ${commonTexts.notText}` }
-  const result = await readPlan(text, use)
-  return result.ok
-    ? { plan: result.plan, error: null }
-    : { plan: null, error: `${file.name}: ${formatPlanError(result.error)}` }
-}
-
-export function downloadPlan(plan: FaultPlan): void {
-  saveFile(planFileName(plan.title), [encodePlan(plan)], 'application/json')
 }

@@ -29,10 +29,9 @@ import { texts } from '#text/lesson-plans'
 import { texts as voteTexts } from '#text/vote'
 import { currentResultSlide, usePlayedRound } from '../between-rounds/played-round.ts'
 import type { PlayedRound } from '../between-rounds/played-round.ts'
-import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { currentAdvice } from './poll/vote-state.tsx'
 import { chosenPlan, cueAfterJoining, startActivity } from '../lobby/activity.ts'
-import { updateSetup } from '../setup/round-setup.ts'
+import { returnToLobby } from '../setup/round-setup.ts'
 import { withProjectorRestored } from '../state/projection.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
@@ -276,8 +275,7 @@ function advanceAction(props: NavigationProps): NavAction {
   }
   if (slide === null && lobby.shown !== undefined)
     return commandAction(session, texts.next.takeOff, { kind: 'show', slide: null })
-  if (lobby.phase === 'briefing')
-    return commandAction(session, texts.next.start, { kind: 'start', chaos: shouldAutoRunPlan.value })
+  if (lobby.phase === 'briefing') return commandAction(session, texts.next.start, { kind: 'start', chaos: true })
   if (slide === null) {
     const plan = chosenPlan(lobby)
     const first = plan && cueAfterJoining(plan)
@@ -361,7 +359,7 @@ function backAction(props: NavigationProps): NavAction | null {
   if (previousFrame !== null) return { ...previousFrame, label }
   const slide = currentResultSlide(lobby)
   if (running !== null && !isBehindPlan(running, slide)) return backInPlanAction(props, running)
-  if (lobby.phase === 'briefing') return { label, run: () => updateSetup({ session, lobby }, {}) }
+  if (lobby.phase === 'briefing') return { label, run: () => returnToLobby({ session, lobby }) }
   const previous = slide && adjacentPart(slide, -1, hasQuestion(played))
   return previous && moveAction(session, label, show(previous))
 }

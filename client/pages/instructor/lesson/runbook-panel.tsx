@@ -1,14 +1,12 @@
 import { describeStep } from '#shared/describe/plan-steps.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
-import { currentFaultsOf } from '#shared/lesson/plans/rounds.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { currentCue, plannedCues, questionTimeMs, reachedCues } from '../../../model/faults/runbook.ts'
 import type { PlayedFaults, Runbook } from '../../../model/faults/runbook.ts'
 import { texts } from '#text/lesson-controls'
-import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { selectedCluster, subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -19,12 +17,6 @@ import { TableBody, TableHead } from '../../../components/index.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 import { elapsedMsAt } from '../../../room/lobby-view.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
-
-/** Returns whether the next round has planned faults. */
-function runsFaultPlan(session: InstructorSession): boolean {
-  const running = session.runningPlan.value
-  return running === null ? shouldAutoRunPlan.value : currentFaultsOf(running) !== 'none'
-}
 
 /** Lists the faults of a plan that start before `endMs`, with their times. */
 function PlannedFaults({ steps, mission, endMs }: { steps: readonly PlanStep[]; mission: Mission; endMs: number }) {
@@ -103,7 +95,7 @@ export function RunbookPanel({ session, lobby, cluster }: SessionProps & { clust
 export function RunbookList({ session }: { session: InstructorSession }) {
   const mission = session.selectedMission()
   const lobby = session.link.lobby.value
-  if (mission === null || lobby === null || !runsFaultPlan(session)) return null
+  if (mission === null || lobby === null) return null
   // `lobby.durationMs` belongs to the last round that was started, so compute the duration here.
   const endMs = minutesToSimulatedMs(mission, lobby.level, lobby.minutes)
   const plan = session.plan.value

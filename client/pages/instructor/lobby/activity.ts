@@ -4,10 +4,9 @@ import { signal } from '@preact/signals'
 import type { CuePosition, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
-import { withFaultsInAllRounds } from '#shared/lesson/plans/rounds.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { texts } from '#text/instructor'
-import type { InstructorSession, SessionProps } from '../state/session.ts'
+import type { SessionProps } from '../state/session.ts'
 import { savedLessons } from '../lesson/saved-lessons.ts'
 import { startLesson } from '../lesson/start-lesson.tsx'
 import type { LobbyView } from '../../../room/lobby-view.ts'
@@ -15,11 +14,7 @@ import type { LobbyView } from '../../../room/lobby-view.ts'
 export const ACTIVITIES = ['first', 'mission', 'single'] as const
 export type Activity = (typeof ACTIVITIES)[number]
 
-type LessonFaults = 'mission' | 'none'
-
 const choice = signal<Activity | null>(null)
-/** Null leaves a lesson its own faults. */
-const lessonFaults = signal<LessonFaults | null>(null)
 
 /** Returns the instructor's latest saved version of a built-in lesson, or else that lesson. */
 export const ownVersionOf = (plan: LessonPlan): LessonPlan =>
@@ -40,24 +35,16 @@ export function planOf(activity: Activity, lobby: LobbyView): LessonPlan | null 
   if (activity === 'single') return null
   // A stored class may name a mission that this version lacks.
   const isFirst = activity === 'first' || findTopic(lobby.missionId) === undefined
-  const plan = ownVersionOf(isFirst ? firstLesson : missionLesson(lobby.missionId))
-  return lessonFaults.value === null ? plan : withFaultsInAllRounds(plan, lessonFaults.value)
+  return ownVersionOf(isFirst ? firstLesson : missionLesson(lobby.missionId))
 }
 
 export const chosenPlan = (lobby: LobbyView): LessonPlan | null => planOf(chosenActivity(lobby), lobby)
 
 /** Returns the lesson that is chosen or has just started, while the class is still in the lobby. */
-export const lessonInLobby = ({ session, lobby }: SessionProps): LessonPlan | null =>
+const lessonInLobby = ({ session, lobby }: SessionProps): LessonPlan | null =>
   lobby.phase === 'lobby' && (session.runningPlan.value?.at.step ?? 0) === 0
     ? (session.runningPlan.value?.plan ?? chosenPlan(lobby))
     : null
-
-/** Sets the faults of `lessonInLobby`. */
-export function setLessonFaults(session: InstructorSession, faults: LessonFaults): void {
-  const running = session.runningPlan.value
-  if (running === null) lessonFaults.value = faults
-  else void session.command({ kind: 'session', plan: withFaultsInAllRounds(running.plan, faults) })
-}
 
 /** Chooses a single round for a setting that a lesson would override, and says so if that replaces a lesson. */
 export function switchToSingleRound({ session, lobby }: SessionProps): void {

@@ -22,7 +22,7 @@ import { currentGuidance, planNameAndLength } from '../lesson/names.ts'
 import { useNavigation } from '../lesson/navigation.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { AllLessonsLink, EditLessonLink, PrintNotesLink } from '../lesson/lesson-links.tsx'
-import { MissionField, OwnFaultsField, StageField } from '../setup/setup.tsx'
+import { LinkedPlanOffer, MissionField, RoundFaultsField, StageField } from '../setup/setup.tsx'
 import { selectMission } from '../setup/round-setup.ts'
 import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
 import type { Activity } from './activity.ts'
@@ -59,7 +59,7 @@ export function LobbyPage({ session, lobby }: SessionProps) {
           </IsolatedPanels>
         </div>
         <ErrorBoundary>
-          {running === null ? <ActivityPanel {...props} /> : <RunningPlanPanel {...props} running={running} />}
+          {running === null ? <ActivityPanel {...props} /> : <RunningPlanPanel session={session} running={running} />}
         </ErrorBoundary>
       </main>
       {session.links.value !== null && <ClassLinkReminder session={session} when="has-work" />}
@@ -153,16 +153,16 @@ function ActivityPanel({ session, lobby }: SessionProps) {
       {plan === null ? (
         <>
           <StageField session={session} lobby={lobby} />
-          <OwnFaultsField session={session} lobby={lobby} />
+          <RoundFaultsField session={session} lobby={lobby} />
         </>
       ) : (
         <div class="lesson-links">
           <EditLessonLink session={session} plan={plan} />
           <AllLessonsLink session={session} />
           <PrintNotesLink plan={plan} />
-          <OwnFaultsField session={session} lobby={lobby} />
         </div>
       )}
+      <LinkedPlanOffer session={session} lobby={lobby} />
     </section>
   )
 }
@@ -204,14 +204,13 @@ function PlanOutline({ plan }: { plan: LessonPlan }) {
 }
 
 /** Replaces the choices while a lesson plan is at the step in which students join. */
-function RunningPlanPanel({ session, lobby, running }: SessionProps & { running: RunningLesson }) {
+function RunningPlanPanel({ session, running }: { session: InstructorSession; running: RunningLesson }) {
   return (
     <section class="activity-panel">
       <h2>{planNameAndLength(running.plan)}</h2>
       <div class="lesson-links">
         <EditLessonLink session={session} plan={running.plan} />
         <PrintNotesLink plan={running.plan} />
-        {!lobby.shortLessonTopic && <OwnFaultsField session={session} lobby={lobby} />}
       </div>
       {running.played.length === 0 ? (
         <Button onClick={() => void session.command({ kind: 'session', plan: null, isChange: true })}>

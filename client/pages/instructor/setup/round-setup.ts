@@ -2,7 +2,6 @@
 
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { getMissionIfLoaded } from '../../../loader/missions.ts'
-import { createRandomPlan, isRandomPlan, shouldAutoRunPlan } from '../faults/plans.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { fitClusterSize } from '#shared/classroom/cluster-size.ts'
 import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
@@ -22,9 +21,8 @@ export type RoundSetup = Pick<LobbyView, 'missionId' | 'level' | 'clusterSize' |
 /** The setup that was last sent, until the lobby reflects it. Further changes build on it, not on the stale lobby. */
 const pendingSetups = new WeakMap<InstructorSession, RoundSetup>()
 
-/** Applies `change`, and fits the other settings to it. A class in a briefing returns to the lobby. */
-export function updateSetup({ session, lobby }: SessionProps, change: Partial<RoundSetup>): void {
-  const setup: RoundSetup = {
+function currentSetup({ session, lobby }: SessionProps): RoundSetup {
+  return {
     missionId: lobby.missionId,
     stage: lobby.stage ?? 'guided',
     level: lobby.level,
@@ -33,8 +31,17 @@ export function updateSetup({ session, lobby }: SessionProps, change: Partial<Ro
     chosen: lobby.chosen,
     position: lobby.position,
     ...pendingSetups.get(session),
-    ...change,
   }
+}
+
+/** Ends the briefing of a single round, and keeps its settings. */
+export function returnToLobby(props: SessionProps): void {
+  void props.session.command({ kind: 'set-up', ...currentSetup(props) })
+}
+
+/** Applies `change`, and fits the other settings to it. The server does the same for the faults. */
+export function updateSetup({ session, lobby }: SessionProps, change: Partial<RoundSetup>): void {
+  const setup = { ...currentSetup({ session, lobby }), ...change }
   const mission = getMissionIfLoaded(setup.missionId)
   if (mission !== null) setup.clusterSize = fitClusterSize(mission, setup.position, setup.clusterSize)
   const isOtherCluster = setup.missionId !== lobby.missionId || setup.clusterSize !== lobby.clusterSize
@@ -42,14 +49,11 @@ export function updateSetup({ session, lobby }: SessionProps, change: Partial<Ro
   if (isOtherCluster)
     setup.chosen = mission === null ? {} : setupOfStage(mission, setup.stage, setup.clusterSize).chosen
   pendingSetups.set(session, setup)
-  void session.command({ kind: 'set-up', ...setup }).finally(() =>
+  void session.command({ kind: 'set-up', ...setup, keepsBriefing: true }).finally(() =>
     setTimeout(() => {
       if (pendingSetups.get(session) === setup) pendingSetups.delete(session)
     }, LOBBY_SYNC_MS),
   )
-  // A random plan names specific nodes, so regenerate it for a new size or mission.
-  if (mission !== null && isOtherCluster && faultSourceOf(session) === 'random')
-    void session.command({ kind: 'plan', plan: createRandomPlan(mission, setup.clusterSize) })
 }
 
 /**
@@ -79,15 +83,4 @@ export function selectStage(props: SessionProps, stage: RoundStage): void {
 export function missionStepsOf(mission: Mission, lobby: LobbyView): readonly MissionStep[] {
   const roundNumber = lobby.phase === 'round' ? lobby.roundNumber : lobby.roundNumber + 1
   return stepsOfClassRound(mission, lobby, roundNumber, minutesToSimulatedMs(mission, lobby.level, lobby.minutes))
-}
-
-export type FaultSource = 'mission' | 'none' | 'random' | 'file'
-
-/** Returns where the faults of the next round come from. */
-export function faultSourceOf(session: InstructorSession): FaultSource {
-  const plan = session.plan.value
-  // A lesson runs its own faults, whatever was chosen for single rounds.
-  if (session.runningPlan.value === null && !shouldAutoRunPlan.value) return 'none'
-  if (plan === null) return 'mission'
-  return isRandomPlan(plan) ? 'random' : 'file'
 }

@@ -1,24 +1,14 @@
-import { useState, useRef } from 'preact/hooks'
-import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
-import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { Button, FilePicker, SegmentedField, SelectField, Icon } from '../../../components/index.ts'
+import { useRef } from 'preact/hooks'
+import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
+import { lazyComponent } from '../../../components/hooks/use-loaded.ts'
+import { Button, Notice, SegmentedField, SelectField, Icon } from '../../../components/index.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
-import { nameOfChoice } from '../../../model/faults/chosen-faults.ts'
-import {
-  createRandomPlan,
-  downloadPlan,
-  loadedPlan,
-  readPlanFile,
-  setAutoRunPlan,
-  shouldAutoRunPlan,
-} from '../faults/plans.ts'
-import { hasNoPlannedFaults } from '#shared/lesson/plans/rounds.ts'
-import { lessonInLobby, setLessonFaults, switchToSingleRound } from '../lobby/activity.ts'
-import { faultSourceOf, missionStepsOf, updateSetup, selectStage } from './round-setup.ts'
-import type { FaultSource, RoundSetup } from './round-setup.ts'
-import type { InstructorSession, SessionProps } from '../state/session.ts'
+import { loadedPlan } from '../faults/plans.ts'
+import { switchToSingleRound } from '../lobby/activity.ts'
+import { selectMission, selectStage, updateSetup } from './round-setup.ts'
+import type { RoundSetup } from './round-setup.ts'
+import type { SessionProps } from '../state/session.ts'
 import { ParameterFields } from '../../../components/parameter-fields.tsx'
 import { PositionField } from '../../../components/position/position-field.tsx'
 import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
@@ -27,7 +17,6 @@ import { texts as stageTexts } from '#text/stages'
 import { ROUND_STAGES } from '#shared/sim/model/types.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { findTopic, missionTopics } from '#shared/lesson/topics.ts'
-import type { LobbyView } from '../../../room/lobby-view.ts'
 import './setup.css'
 import { StoredLevelNotice } from '../../../components/class/stored-level-notice.tsx'
 import { TopicIcon } from '../../../components/course/topic-icon.tsx'
@@ -102,121 +91,30 @@ export function SetupForm({ session, lobby }: SessionProps) {
         />
       </div>
       {parameters}
-      <FaultSourceField session={session} lobby={lobby} />
     </div>
   )
 }
 
-/** Selects the fault plan of the next rounds: the mission's, a random one, or a file. */
-function FaultSourceField({ session, lobby }: SessionProps) {
-  const [error, setError] = useState<string | null>(null)
-  const mission = session.selectedMission()
-  const applyPlan = async (plan: FaultPlan | null): Promise<void> => {
-    switchToSingleRound({ session, lobby })
-    if (await session.command({ kind: 'plan', plan })) setAutoRunPlan(true)
-  }
-  const lesson = lessonInLobby({ session, lobby })
-  const choose = (source: FaultSource): void => {
-    setError(null)
-    if (lesson !== null && source === 'mission') return setLessonFaults(session, source)
-    switchToSingleRound({ session, lobby })
-    if (source === 'mission') void applyPlan(null)
-    else if (source === 'random' && mission !== null) void applyPlan(createRandomPlan(mission, lobby.clusterSize))
-  }
-  const load = async (file: File): Promise<void> => {
-    const cluster = mission ? { mission, nodes: nodeCountOf(mission, lobby.clusterSize) } : { nodes: lobby.clusterSize }
-    const result = await readPlanFile(file, { ...cluster, position: lobby.position ?? null })
-    setError(result.error)
-    if (result.plan !== null) await applyPlan(result.plan)
-  }
-  const lessonSource = lesson !== null && hasNoPlannedFaults(lesson) ? 'none' : 'mission'
-  const source = lesson === null ? faultSourceOf(session) : lessonSource
-  const chosenPlan = session.plan.value
-  const linkedPlan = loadedPlan.value
-  return (
-    <SegmentedField
-      class="setup-field setup-breaker"
-      label={t.breaker}
-      value={source}
-      onChange={choose}
-      options={[
-        { value: 'mission', label: t.who.mission },
-        { value: 'random', label: t.who.random },
-        ...(source === 'file' ? [{ value: 'file' as const, label: t.who.file }] : []),
-      ]}
-    >
-      <div class="setup-file">
-        <FilePicker
-          label={texts.plans.fromFile}
-          kind="button button-quiet"
-          icon="open"
-          accept=".json,application/json"
-          onFile={file => {
-            void load(file)
-          }}
-        />
-        {source === 'random' && (
-          <Button kind="quiet" icon="again" onClick={() => choose('random')}>
-            {t.another}
-          </Button>
-        )}
-        {(source === 'random' || source === 'file') && chosenPlan !== null && (
-          <Button kind="quiet" icon="save" label={texts.plans.saveThis} onClick={() => downloadPlan(chosenPlan)}>
-            {t.save}
-          </Button>
-        )}
-      </div>
-      {linkedPlan !== null && (
-        <div class="setup-file">
-          {linkedPlan.plan === null ? (
-            <p class="setup-error" role="alert">
-              {linkedPlan.error}
-            </p>
-          ) : (
-            <Button
-              icon="open"
-              label={`${t.useLink({ title: linkedPlan.plan.title })}. ${texts.plans.use}`}
-              onClick={() => void applyPlan(linkedPlan.plan).then(() => (loadedPlan.value = null))}
-            >
-              {t.useLink({ title: linkedPlan.plan.title })}
-            </Button>
-          )}
-        </div>
-      )}
-      {error !== null && (
-        <p class="setup-error" role="alert">
-          {error}
-        </p>
-      )}
-      <small>{lesson === null ? describeFaultPlan(session, lobby) : t.inLesson[lessonSource]}</small>
-    </SegmentedField>
-  )
-}
+/** The list of faults. Loaded on demand, to keep the outages out of the initial bundle. */
+export const RoundFaultsField = lazyComponent(async () => (await import('./round-faults.tsx')).RoundFaults)
 
-/** Returns a sentence about the faults that the next round will inject automatically. */
-export function describeFaultPlan(session: InstructorSession, lobby: LobbyView): string {
-  const plan = session.plan.value
-  const mission = session.selectedMission()
-  if (mission === null) return t.ofNobody
-  const durationMs = minutesToSimulatedMs(mission, lobby.level, lobby.minutes)
-  const steps =
-    plan === null
-      ? missionStepsOf(mission, lobby)
-      : expandChosenPlan(plan, mission, nodeCountOf(mission, lobby.clusterSize), durationMs)
-  const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
-  if (count === 0) return t.ofNobody
-  const faultsText = t.faults({ count })
-  const title = plan === null ? '' : nameOfChoice({ plan })
-  switch (faultSourceOf(session)) {
-    case 'none':
-      return t.ofNobody
-    case 'mission':
-      return t.ofMission
-    case 'random':
-      return t.ofRandom({ faults: faultsText, plan: title })
-    case 'file':
-      return t.ofFile({ faults: faultsText, plan: title })
+/** Offers the fault plan of the link that opened the page, for a single round of the plan's mission. */
+export function LinkedPlanOffer({ session, lobby }: SessionProps) {
+  const linked = loadedPlan.value
+  if (linked === null) return null
+  const { plan, error } = linked
+  if (plan === null) return <Notice kind="error">{error}</Notice>
+  const use = async (): Promise<void> => {
+    switchToSingleRound({ session, lobby })
+    if (plan.missionId !== null && plan.missionId !== lobby.missionId) selectMission({ session, lobby }, plan.missionId)
+    if (await session.command({ kind: 'plan', plan })) loadedPlan.value = null
   }
+  const text = t.useLink({ title: plan.title })
+  return (
+    <Button icon="open" label={`${text}. ${texts.plans.use}`} onClick={() => void use()}>
+      {text}
+    </Button>
+  )
 }
 
 /** Selects the stage of a single round. A lesson sets the stage of each of its rounds. */
@@ -236,23 +134,6 @@ export function StageField({ session, lobby }: SessionProps) {
       <small>{stageTexts.notes[stage]}</small>
       <StoredLevelNotice level={lobby.level} onReset={() => selectStage({ session, lobby }, stage)} />
     </SegmentedField>
-  )
-}
-
-/** Turns off the planned faults of a lesson that is about to start, or of single rounds. */
-export function OwnFaultsField({ session, lobby }: SessionProps) {
-  const lesson = lessonInLobby({ session, lobby })
-  if (lesson === null && session.runningPlan.value !== null) return null
-  const isOn = lesson === null ? !shouldAutoRunPlan.value : hasNoPlannedFaults(lesson)
-  const toggle = (): void => {
-    if (lesson === null) setAutoRunPlan(isOn)
-    else setLessonFaults(session, isOn ? 'mission' : 'none')
-  }
-  return (
-    <label class="own-faults" title={lesson === null ? texts.setup.ofNobody : texts.setup.inLesson.none}>
-      <input type="checkbox" checked={isOn} onChange={toggle} />
-      {texts.setup.ownFaults}
-    </label>
   )
 }
 

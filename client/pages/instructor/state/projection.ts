@@ -98,7 +98,7 @@ function forwardSelectedCluster(): () => void {
   })
 }
 
-/** Returns whether the round runs without a fault plan, as it does under "Only you inject faults". */
+/** Returns whether the round runs without planned faults. */
 export const hasOnlyOwnFaults = (session: InstructorSession): boolean =>
   session.classView.value?.clusters.every(({ plans }) => plans.every(({ steps }) => steps.length === 0)) ?? false
 

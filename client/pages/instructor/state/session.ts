@@ -3,7 +3,6 @@ import type { ReadonlySignal } from '@preact/signals'
 import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { getMissionIfLoaded } from '../../../loader/missions.ts'
-import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { RunningLesson } from '#shared/classroom/lesson/plan.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -56,8 +55,10 @@ export class InstructorSession {
   readonly classView = computed(() => this.round.value?.classView.value ?? null)
   /** The idle students of `round`. */
   readonly idle = computed(() => this.round.value?.idle.value ?? [])
-  /** The fault plan of the next rounds, or null for the mission's own. */
-  readonly plan = signal<FaultPlan | null>(null)
+  /** The faults of the running round or the next ones. Null until the server has sent them. */
+  readonly faults = signal<MessagesToClient['plan'] | null>(null)
+  /** Their plan, or null for the mission's own. */
+  readonly plan = computed(() => this.faults.value?.plan ?? null)
   /** The current poll with its tally, or null. */
   readonly question = signal<QuestionView | null>(null)
   /** The runs of the latest challenge. It stays when the slide goes. */
@@ -94,7 +95,7 @@ export class InstructorSession {
     const handlers: MessageHandlers = {
       ...tracker.handlers,
       plan: message => {
-        this.plan.value = message.plan
+        this.faults.value = message
       },
       question: message => {
         this.question.value = message.question

@@ -20,6 +20,7 @@ const commandBuilders: {
   fault: () => ({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 }),
   'run-plan': () => ({ kind: 'run-plan', cluster: null, plan }),
   plan: () => ({ kind: 'plan', plan }),
+  outage: () => ({ kind: 'outage', id: 'github-2018' }),
   'cancel-fault': () => ({ kind: 'cancel-fault', cluster: null, id: 'plan0' }),
   heal: () => ({ kind: 'heal', cluster: 0, id: 'h1' }),
   'heal-all': () => ({ kind: 'heal-all', cluster: null }),
