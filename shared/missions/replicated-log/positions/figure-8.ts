@@ -96,9 +96,11 @@ const initialState: PositionModel<ReplicatedLogTypes>['initialState'] = (
     }
   }
   const heartbeat = { ...ack, kind: 'append-entries' } as const
+  // A node that still counted on A would deny E's PreVotes for a minute.
+  const leader = timings.preVote === 1 ? null : 'A'
   return {
     disk: diskWithTimeout(2 * E_TIMEOUT_MS),
-    memory: withJitter({ ...memory, leader: 'A', lastMessage: { A: heartbeat } }, INITIAL_TERM, [100, 100]),
+    memory: withJitter({ ...memory, leader, lastMessage: { A: heartbeat } }, INITIAL_TERM, [100, 100]),
   }
 }
 

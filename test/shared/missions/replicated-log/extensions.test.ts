@@ -198,6 +198,12 @@ describe('both switches', () => {
     expect(countActions(facts, 'step-down')).toBeGreaterThan(0)
   })
 
+  test('let E win in Figure 8 as soon as it returns', () => {
+    const options = { seed: 1, chaos: 'default', position: 'figure-8', durationMs: 30_000, parameters: BOTH } as const
+    const elected = playRound(options).filter(fact => fact.kind === 'acted' && fact.action.kind === 'become-leader')
+    expect(elected).toMatchObject([{ node: 'E' }])
+  })
+
   test('violate nothing under random faults', () => {
     const property = fc.property(fc.nat(), fc.integer({ min: 3, max: 7 }), (seed, nodes) => {
       const facts = playRound({ seed, nodes, durationMs: 300_000, chaos: 'random', parameters: BOTH })
