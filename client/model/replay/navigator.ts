@@ -5,6 +5,7 @@ import { batch, signal } from '@preact/signals'
 import type { Story } from '#shared/review/story/story.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { clamp } from '#shared/util/arithmetic.ts'
+import { replayFragment } from './address.ts'
 import type { ParsedAddress, ReplayAddress } from './address.ts'
 import { createPlaybackClock } from './playback-clock.ts'
 import type { PlaybackClock } from './playback-clock.ts'
@@ -67,6 +68,11 @@ export class ReplayNavigator {
   get address(): ReplayAddress {
     const { atMs, node, listsCluster, row, step, showsDiagram } = this.position
     return { atMs, node, listsCluster, decision: row?.id, step: step === null ? undefined : step + 1, showsDiagram }
+  }
+
+  /** The fragment of the current moment, without the step of its story. */
+  get momentFragment(): string {
+    return replayFragment({ ...this.address, step: undefined })
   }
 
   /** The rows of the current list. A harmful mistake is listed even if the score does not count it. */

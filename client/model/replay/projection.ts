@@ -127,6 +127,10 @@ export class Projection {
 export class ProjectionFollower {
   readonly followed = signal<{ recording: ProjectedRecording; position: ProjectedPosition } | null>(null)
   readonly cluster = signal<ProjectedCluster | null>(null)
+  /** Set when a vote opens. The replay gives way to it, until the vote is over or the replay moves. */
+  readonly isCoveredByVote = signal(false)
+  /** The replay, unless a vote covers it. */
+  readonly visibleReplay = computed(() => (this.isCoveredByVote.value ? null : this.followed.value))
 
   readonly #channel = openTabChannel<ProjectionMessage>(CHANNEL, message => this.#receive(message))
   readonly #classCode: string
@@ -168,6 +172,11 @@ export class ProjectionFollower {
     this.cluster.value = null
   }
 
+  #show(recording: ProjectedRecording, position: ProjectedPosition): void {
+    this.followed.value = { recording, position }
+    this.isCoveredByVote.value = false
+  }
+
   #follow(senderId: number): void {
     if (senderId !== this.#senderId) this.leave()
     this.#senderId = senderId
@@ -179,15 +188,14 @@ export class ProjectionFollower {
     const cluster = this.cluster.peek()
     if (message.kind === 'open') {
       this.#follow(message.senderId)
-      this.followed.value = { recording: message.recording, position: message.position }
+      this.#show(message.recording, message.position)
     } else if (message.kind === 'open-cluster') {
       if ((message.cluster.state.caption.classCode ?? this.#classCode) !== this.#classCode) return
       this.#follow(message.senderId)
       this.cluster.value = message.cluster
     } else if (message.kind === 'roll-call' || message.senderId !== this.#senderId) return
     else if (message.kind === 'stop') this.#forget()
-    else if (message.kind === 'move' && followed !== null)
-      this.followed.value = { ...followed, position: message.position }
+    else if (message.kind === 'move' && followed !== null) this.#show(followed.recording, message.position)
     else if (message.kind === 'update-cluster' && cluster !== null) {
       cluster.facts.push(...message.facts)
       this.cluster.value = { ...cluster, state: message.state }

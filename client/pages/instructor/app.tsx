@@ -16,7 +16,8 @@ import { StudentsDialog, takeStudentsRequestFromUrl } from './students/students-
 import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/frame.tsx'
 import { handlerOf, releaseFocus, useKeyActions } from '../../keys/bindings.ts'
 import { acceptRelayedPresses } from '../../keys/relay.ts'
-import { linkedLessonFragment, takeLessonFragmentFromUrl } from './lesson/plan-link.ts'
+import { takeLessonTitleFromUrl } from '../../navigation/lesson-address.ts'
+import { linkedLessonFragment, linkedLessonTitle, takeLessonFragmentFromUrl } from './lesson/plan-link.ts'
 import { lazyComponent, useLoaded } from '../../components/hooks/use-loaded.ts'
 import { ShareSheet } from './class/share.tsx'
 import './class/people.css'
@@ -37,6 +38,7 @@ import {
   takeClassFromUrl,
   currentClass,
 } from './state/class-secret.ts'
+import { MomentProjection } from './lesson/moment.tsx'
 import { LessonExports } from './lesson/lesson-links.tsx'
 import { ReplaceLessonDialog } from './lesson/start-lesson.tsx'
 import { setUrlCredential } from '../../storage/url-credential.ts'
@@ -87,7 +89,8 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   const [session, setSession] = useState<InstructorSession | null>(null)
   useEffect(() => {
     const newSession = new InstructorSession(code, secret)
-    if (linkedLessonFragment.peek() !== null) newSession.sheet.value = 'session'
+    linkedLessonTitle.value = takeLessonTitleFromUrl()
+    if (linkedLessonFragment.peek() !== null || linkedLessonTitle.peek() !== null) newSession.sheet.value = 'session'
     else if (takeStudentsRequestFromUrl()) newSession.sheet.value = 'people'
     setSession(newSession)
     return () => newSession.close()
@@ -120,6 +123,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   return (
     <div class="instructor" onClick={releaseFocus}>
       {lobby.phase === 'round' && <RoundProjection key={lobby.round} session={session} lobby={lobby} />}
+      <MomentProjection session={session} />
       <ErrorBoundary resetKey={`${lobby.round} ${lobby.phase} ${lobby.shown?.sinceMs}`}>
         <PhasePage session={session} lobby={lobby} />
       </ErrorBoundary>

@@ -13,11 +13,12 @@ interface ReplayOrClassProps {
   children: ComponentChildren
 }
 
-/** Shows the replay that another tab has put on the projector, until that ends or the lesson moves on. */
+/** Shows the replay that another tab projects, until that ends or the lesson moves on. A vote only covers it. */
 export function ReplayOrClass({ follower, link, children }: ReplayOrClassProps) {
-  const followed = follower.followed.value
+  const followed = follower.visibleReplay.value
   const view = link.view.value
-  const lessonStep = view && [view.round, view.phase, view.activeSlide?.sinceMs, view.question?.n].join()
+  const lessonStep = view && [view.round, view.phase, view.activeSlide?.sinceMs].join()
+  const vote = view?.question?.n
   const isFollowing = followed !== null
   const leave = (): void => follower.leave()
   const module = useLoaded(
@@ -27,6 +28,7 @@ export function ReplayOrClass({ follower, link, children }: ReplayOrClassProps) 
   // The first view of the class is no step of the lesson.
   const moveOn = (): void => follower.moveOn(link.view.peek()?.phase === 'round')
   useLayoutEffect(() => (lessonStep === null ? undefined : moveOn), [lessonStep])
+  useLayoutEffect(() => void (follower.isCoveredByVote.value = vote !== undefined), [vote])
   useWindowEvent('pagehide', () => follower.close())
   if (followed === null || !module || view?.isBlank === true) return <>{children}</>
   return (

@@ -22,7 +22,7 @@ export function ProjectorKeys({ code, follower }: { code: string; follower: Proj
   const relayed = RELAYED_ACTIONS.map(
     action => [action, (key: string) => void relayPress(code, action, key).then(onRelayed)] as const,
   )
-  const replayKeys = follower.followed.value && {
+  const replayKeys = follower.visibleReplay.value && {
     next: () => follower.press('next'),
     back: () => follower.press('back'),
     step: () => follower.press('story'),

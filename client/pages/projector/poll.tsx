@@ -6,9 +6,14 @@ import { useFittedText } from '../../components/hooks/use-fitted-text.ts'
 import { texts } from '#text/projector'
 import { voteKeysOf } from '../../model/vote-keys.ts'
 import { InstructorText } from '../../components/slides/instructor-text.tsx'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { momentChannel } from '../../model/replay/moment-channel.ts'
 import './poll.css'
+import './moment-poll.css'
 
 interface ProjectorPollProps {
+  classCode: string
   question: QuestionView
   header: ComponentChildren
   /** The concept card being shown, which stays beside the poll. */
@@ -30,27 +35,65 @@ export function PollOptions({ options }: Pick<QuestionView, 'options'>) {
   )
 }
 
+/**
+ * Returns the picture of the moment that a question is about, and the question's text without the words that stand in
+ * for that picture on a laptop. Null if there is no moment, and until it has loaded.
+ */
+function useMomentPicture(classCode: string, question: QuestionView) {
+  const asked = momentChannel.momentOf(classCode, question)
+  const loaded = useLoaded(
+    async signal => {
+      if (asked === null) return null
+      // Imported on demand, because it needs the simulation.
+      const { openMoment, MomentPicture } = await import('../replay/asked-moment.tsx')
+      const opened = await openMoment(asked, signal)
+      return opened && { MomentPicture, opened }
+    },
+    [asked?.recording.text, asked?.fragment],
+  )
+  if (asked === null || loaded === null) return null
+  const isCovered = question.disclosure !== asked.uncoveredAt && question.disclosure !== 'answer'
+  const picture = (
+    <ErrorBoundary resetKey={String(isCovered)}>
+      <loaded.MomentPicture {...loaded.opened} isCovered={isCovered} />
+    </ErrorBoundary>
+  )
+  return { picture, text: question.text.replace(loaded.opened.boardText, '').trim() }
+}
+
 /** Shows a poll's question, options and number of answers, and then as much of the result as the instructor reveals. */
-export function ProjectorPoll({ question, header, card = null }: ProjectorPollProps) {
+export function ProjectorPoll({ classCode, question, header, card = null }: ProjectorPollProps) {
   const { open, firstVote, tally } = question
+  const moment = useMomentPicture(classCode, question)
+  const layout = moment !== null ? 'has-moment' : card !== null ? 'has-card' : ''
   const parts = useRef<HTMLDivElement>(null)
-  useFittedText(parts, [question])
+  useFittedText(parts, [question, layout])
+  const asked = (
+    <div class="projector-asking-parts" ref={parts}>
+      {layout === 'has-card' && <div class="projector-asking-card">{card}</div>}
+      <section class={tally === null ? undefined : 'has-result'}>
+        <h1>
+          <InstructorText text={moment?.text ?? question.text} />
+        </h1>
+        {tally === null ? (
+          <PollOptions options={question.options} />
+        ) : (
+          <VoteResult question={question} withConfidence={layout === ''} />
+        )}
+      </section>
+    </div>
+  )
   return (
-    <main class={card === null ? 'projector projector-asking' : 'projector projector-asking has-card'}>
+    <main class={`projector projector-asking ${layout}`}>
       {header}
-      <div class="projector-asking-parts" ref={parts}>
-        {card !== null && <div class="projector-asking-card">{card}</div>}
-        <section class={tally === null ? undefined : 'has-result'}>
-          <h1>
-            <InstructorText text={question.text} />
-          </h1>
-          {tally === null ? (
-            <PollOptions options={question.options} />
-          ) : (
-            <VoteResult question={question} withConfidence={card === null} />
-          )}
-        </section>
-      </div>
+      {moment === null ? (
+        asked
+      ) : (
+        <div class="projector-moment">
+          <div class="projector-moment-picture">{moment.picture}</div>
+          {asked}
+        </div>
+      )}
       <p class="projector-count" role="status">
         <span>{texts.answeredOf({ answered: question.answerCount, total: question.participantCount })}</span>
         {tally === null && <b>{open ? firstVote !== null && texts.talk : texts.voteOver}</b>}

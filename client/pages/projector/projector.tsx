@@ -100,6 +100,7 @@ function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnect
   if (question !== null && !(isStoryVote && isAboutRound))
     return (
       <ProjectorPoll
+        classCode={view.code}
         question={question}
         header={<Header view={view} showsMission={isAboutRound} />}
         card={slide?.kind === 'card' && isConceptCardId(slide.card) ? <ConceptCard id={slide.card} /> : null}

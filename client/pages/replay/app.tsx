@@ -20,8 +20,7 @@ import { hasStoredAccount, StoredRoundPage } from './stored-round.tsx'
 import { replayFragment } from '../../model/replay/address.ts'
 import { Projection } from '../../model/replay/projection.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
-import { fetchRecordingInfo } from '../../api/recording-info.ts'
-import { formatStories } from '../../model/stories.ts'
+import { fetchDetails } from './load-class-recording.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
 import { parseAttemptQuery } from '../../navigation/attempt-address.ts'
 import { currentPath, pathTo } from '../../navigation/paths.ts'
@@ -33,13 +32,6 @@ const PROGRESS_DELAY_MS = 400
 
 /** Replaces metadata that failed to load. It hides every student's answers, whereas null would show them all. */
 const ANONYMOUS: RecordingInfo = { viewer: 'anyone', clusters: [], seats: [] }
-
-/** Fetches a recording's metadata, and the story that its class discussed. Never rejects. */
-async function fetchDetails(id: string) {
-  const info = await fetchRecordingInfo(id)
-  const [featured = null] = await formatStories(info?.story ? [info.story] : []).catch(() => [])
-  return { info, featured }
-}
 
 /** Returns the metadata of a round that was handed over, if the user played a node in it. */
 function ownRoundInfo({ replayed }: ReplayRound, ownNode: string | null): RecordingInfo | null {

@@ -1,4 +1,5 @@
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { encodePlan } from '#shared/chaos/plan.ts'
 import { mayDownload } from '#shared/wire/recording-info.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
@@ -13,6 +14,7 @@ import { exportFormats } from '#shared/export/index.ts'
 import type { ExportFormatName } from '#shared/export/index.ts'
 import { AddressNotice } from '../../components/class/address-notice.tsx'
 import type { ReplayRound } from '../../model/replay/replay.ts'
+import { faultsOfRound } from './round-faults.ts'
 import './dialogs/dialogs.css'
 
 const texts = all.links
@@ -178,6 +180,7 @@ function ExportRoundDialog({
   const [errorText, setErrorText] = useState<string | null>(null)
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const { recording, mission, facts, endMs, damage } = round.replayed
+  const faults = useMemo(() => faultsOfRound(round), [round])
   const save = (format: ExportFormatName): void => {
     const result = exportFormats[format].write(
       { header: recording.header, mission, facts, endMs, damage },
@@ -196,6 +199,14 @@ function ExportRoundDialog({
               {saveTexts.recording}
             </Button>
             <span>{isEarlierRound ? all.earlierFile : saveTexts.recordingNote}</span>
+          </li>
+        )}
+        {faults.steps.length > 0 && (
+          <li>
+            <Button icon="save" onClick={() => saveFile(`${stem}.plan.json`, [encodePlan(faults)], 'application/json')}>
+              {saveTexts.faults}
+            </Button>
+            <span>{saveTexts.faultsNote}</span>
           </li>
         )}
         {(Object.keys(saveTexts.forms) as ExportFormatName[]).map(format => (

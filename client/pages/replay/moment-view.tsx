@@ -85,7 +85,7 @@ function SeenPane(props: MomentViewProps) {
 }
 
 /** The cluster at the cursor. It loads ahead of its first use and then stays, so that no moment waits for Phaser. */
-function ClusterStage({
+export function ClusterStage({
   navigator,
   moment,
   isProjected = false,
@@ -126,7 +126,7 @@ function ClusterStage({
   )
 }
 
-function TruthPane(props: MomentViewProps) {
+export function TruthPane(props: MomentViewProps) {
   const { navigator, moment, ownNode, isCovered = false, showsText = false } = props
   const { round, position, clock } = navigator
   const viewer = viewerOf(props)

@@ -8,9 +8,12 @@ import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 import { Button, InvariantStatusIcon, SegmentedControl } from '../../components/index.ts'
 import { parseReplayFragment, replayFragment } from '../../model/replay/address.ts'
+import { momentChannel } from '../../model/replay/moment-channel.ts'
+import { questionOfMoment } from '../../model/replay/moment-question.ts'
 import { isQuestionForClass } from '../../model/replay/moment.ts'
+import type { ShownMoment } from '../../model/replay/moment.ts'
 import { ReplayNavigator } from '../../model/replay/navigator.ts'
-import type { ProjectedRecording } from '../../model/replay/projection.ts'
+import type { ProjectedRecording, Projection } from '../../model/replay/projection.ts'
 import { replayWarnings } from '../../model/replay/replay-text.ts'
 import { ReplayLists } from '../../model/replay/rows.ts'
 import { leaveFullScreen } from '../../navigation/full-screen.ts'
@@ -49,8 +52,7 @@ function useAddressBar(fragment: string): void {
 const projectorPartOf = ({ position }: ReplayNavigator) => (position.isRevealed ? 'answer' : 'question')
 
 /** Sends the position to the projector views after every move. During playback they follow their own clock. */
-function usePublish({ projection, text, id, info = null, featured = null }: OpenedRound, navigator: ReplayNavigator) {
-  const recording = useMemo((): ProjectedRecording => ({ text, id, featured, info }), [navigator])
+function usePublish(projection: Projection, recording: ProjectedRecording, navigator: ReplayNavigator): void {
   const { clock } = navigator
   const projector = projectorPartOf(navigator)
   const isPlaying = clock.playing.value
@@ -59,6 +61,18 @@ function usePublish({ projection, text, id, info = null, featured = null }: Open
     const fragment = replayFragment({ ...navigator.address, atMs: clock.at(performance.now()), projector })
     projection.publish(recording, { fragment, isPlaying, speed: clock.speed.peek() })
   }, [recording, view, clock.version.value, isPlaying, projection.state.value === 'off'])
+}
+
+/** Lets the instructor views ask the class about the moment, unless that is null. */
+function useOffer(recording: ProjectedRecording, navigator: ReplayNavigator, moment: ShownMoment | null): void {
+  const fragment = moment && navigator.momentFragment
+  const withdraw = (): void => momentChannel.offer(null)
+  useEffect(() => {
+    if (moment === null || fragment === null) withdraw()
+    else momentChannel.offer({ recording, fragment, question: questionOfMoment(navigator.round, moment) })
+  }, [recording, fragment])
+  useEffect(() => withdraw, [])
+  useWindowEvent('pagehide', withdraw)
 }
 
 function Warnings({ navigator }: { navigator: ReplayNavigator }) {
@@ -92,8 +106,9 @@ function useNavigator({ round, info = null, featured = null, projection }: Opene
 }
 
 export function RoundPage(props: OpenedRound) {
-  const { info = null, projection } = props
+  const { text, id, info = null, featured = null, projection } = props
   const navigator = useNavigator(props)
+  const recording = useMemo((): ProjectedRecording => ({ text, id, featured, info }), [navigator])
   const moment = useMoment(navigator)
   const story = useStory(navigator, moment)
   const [showsText, setShowsText] = useState(false)
@@ -118,7 +133,8 @@ export function RoundPage(props: OpenedRound) {
 
   const projector = isProjectedHere ? projectorPartOf(navigator) : undefined
   useAddressBar(replayFragment({ ...navigator.address, projector }))
-  usePublish(props, navigator)
+  usePublish(projection, recording, navigator)
+  useOffer(recording, navigator, projection.state.value === 'off' || navigator.clock.playing.value ? null : moment)
   useReplayKeys({
     ...steps,
     play: step === null ? () => navigator.togglePlayback() : steps.next,

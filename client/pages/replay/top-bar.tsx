@@ -1,6 +1,6 @@
 // The top of a replay: which round it is, its result, the projector, and the dialogs, which load on demand.
 
-import { useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { formatClusterResult } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
@@ -24,11 +24,13 @@ import { describeDigest } from '../../model/replay/replay-text.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { enterFullScreen } from '../../navigation/full-screen.ts'
 import { recordingStem } from '../../storage/document-name.ts'
-import { findSavedClass } from '../../storage/saved-classes.ts'
+import { findSavedClass, loadSavedClasses } from '../../storage/saved-classes.ts'
+import type { SavedClass } from '../../storage/saved-classes.ts'
 
 const DIALOGS = ['share', 'export'] as const
 
 const LazyResults = lazyComponent(async () => (await import('./results-dialog.tsx')).ResultsDialog)
+const LazyAddToLesson = lazyComponent(async () => (await import('./add-to-lesson/dialog.tsx')).AddToLessonDialog)
 
 /** A round on the replay page, and the ways to open another. */
 export interface OpenedRound {
@@ -135,10 +137,17 @@ function ClusterSwitch(props: ReplayTopBarProps) {
   )
 }
 
+/** Returns the classes whose lessons a round can go to: its own, or all of this browser's if it belongs to none. */
+function classesFor({ round, info = null }: OpenedRound): SavedClass[] {
+  if (info === null) return isPlayedAlone(round.replayed) ? [] : loadSavedClasses()
+  return loadSavedClasses().filter(({ code }) => code === info.classCode)
+}
+
 export function ReplayTopBar(props: ReplayTopBarProps) {
   const { round, id, info = null, text, navigator, story, projection, showsText } = props
-  const [dialog, setDialog] = useState<(typeof DIALOGS)[number] | 'results' | null>(null)
-  const isRoundDialog = dialog !== null && dialog !== 'results'
+  const [dialog, setDialog] = useState<(typeof DIALOGS)[number] | 'results' | 'add' | null>(null)
+  const isRoundDialog = dialog === 'share' || dialog === 'export'
+  const [firstClass, ...otherClasses] = useMemo(() => classesFor(props), [round, info])
   const dialogs = useLoaded(() => (isRoundDialog ? import('./dialogs.tsx') : undefined), [isRoundDialog])
   const RoundDialog = isRoundDialog ? dialogs?.ROUND_DIALOGS[dialog] : undefined
   const name = info === null ? props.name : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
@@ -169,6 +178,19 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
   )
   const right = (
     <>
+      {firstClass !== undefined && (
+        <span class="replay-add">
+          <Button
+            icon="plus"
+            label={texts.tools.addToLesson}
+            title={texts.tools.addToLesson}
+            opensDialog
+            onClick={() => setDialog('add')}
+          >
+            {texts.tools.addToLesson}
+          </Button>
+        </span>
+      )}
       {(info === null ? !isPlayedAlone(round.replayed) : info.viewer !== 'student') && (
         <Button kind={isProjected ? 'light' : 'plain'} onClick={isProjected ? () => projection.stop() : project}>
           {isProjected ? texts.projector.stop : texts.projector.start}
@@ -199,6 +221,9 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
       <TopBar left={left} right={right} />
       <ErrorBoundary resetKey={String(dialog)}>
         {dialog === 'results' && <LazyResults round={round} onClose={onClose} />}
+        {dialog === 'add' && firstClass !== undefined && (
+          <LazyAddToLesson navigator={navigator} id={id} classes={[firstClass, ...otherClasses]} onClose={onClose} />
+        )}
         {RoundDialog && (
           <RoundDialog
             {...{ round, id, info, text, name, onClose }}

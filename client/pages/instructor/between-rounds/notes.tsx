@@ -26,6 +26,7 @@ import { RunbookList } from '../lesson/runbook-panel.tsx'
 import { startConceptCardPoll, useConceptCardQuestion } from '../lesson/card-question.ts'
 import { EditLessonLink } from '../lesson/lesson-links.tsx'
 import type { ProjectedChallenge } from '../lesson/challenge.ts'
+import { MomentNote } from '../lesson/moment.tsx'
 import { currentGuidance } from '../lesson/names.ts'
 import { currentResultPart, storyChoices } from '../lesson/navigation.ts'
 import type { Navigation } from '../lesson/navigation.ts'
@@ -104,6 +105,7 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
           {skipButton}
         </div>
       )}
+      <MomentNote session={session} />
       {question !== null && <QuestionNotes question={question} />}
       {slideKind === 'text' && cue?.kind === 'text' && <PrivateNotes sources={textsOf(cue)} />}
       {played?.previewed && <StoryAccount session={session} lobby={lobby} story={played.previewed} played={played} />}

@@ -24,6 +24,7 @@ import { BetweenRoundsDrawer } from './drawer.tsx'
 import { ClusterSummary, PageLink, playReplay, ResultList } from './results.tsx'
 import { ErrorBoundary, IsolatedPanels } from '../../../components/error-boundary.tsx'
 import { tryOrReport } from '../../../boot/report-errors.ts'
+import { momentChannel } from '../../../model/replay/moment-channel.ts'
 import { watchProjection } from '../../../model/replay/projection.ts'
 import './between-rounds.css'
 
@@ -56,7 +57,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
       topRight={
         <>
           <LessonClock session={session} />
-          {isDebrief && <AskButton {...props} />}
+          {(isDebrief || momentChannel.offered.value !== null) && <AskButton {...props} />}
           <EndLessonButton session={session} />
           <HomeButton />
         </>

@@ -89,6 +89,12 @@ async function importFromBrowser(access: ClassAccess, lessons: LessonPlan[]): Pr
   return { ok: true, value: null }
 }
 
+/** Loads a class's lessons into `savedLessons`, for a page that does not follow them with `useSavedLessons`. */
+export function refreshLessons(session: InstructorSession): Promise<ApiResult<null>> {
+  currentCode = session.code
+  return withLessons(session, () => Promise.resolve({ ok: true, value: null }))
+}
+
 /** Loads `savedLessons`, also after a reconnection, and adds those that version 1.1 saved in this browser. */
 export function useSavedLessons(session: InstructorSession): void {
   const isLost = session.link.state.value === 'lost'

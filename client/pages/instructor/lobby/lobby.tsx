@@ -18,6 +18,8 @@ import { ClassLinkReminder } from '../class/share.tsx'
 import { InstructorFrame } from '../frame/frame.tsx'
 import type { Prompt } from '../frame/frame.tsx'
 import { HomeButton, EndLessonButton } from '../home/home-switch.tsx'
+import { AskButton } from '../lesson/poll/ask-button.tsx'
+import { momentChannel } from '../../../model/replay/moment-channel.ts'
 import { currentGuidance, planNameAndLength } from '../lesson/names.ts'
 import { useNavigation } from '../lesson/navigation.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
@@ -43,7 +45,12 @@ export function LobbyPage({ session, lobby }: SessionProps) {
     <InstructorFrame
       {...props}
       topLeft={<ClassMenu {...props}>{lobby.round === 0 && <HomeButton />}</ClassMenu>}
-      topRight={lobby.round > 0 && <HomeButton />}
+      topRight={
+        <>
+          {momentChannel.offered.value !== null && <AskButton {...props} />}
+          {lobby.round > 0 && <HomeButton />}
+        </>
+      }
       advanced={<BetweenRoundsDrawer {...props} played={played} isInLobby />}
       previewedPlan={chosenPlan(lobby)}
       prompt={promptOf(props)}

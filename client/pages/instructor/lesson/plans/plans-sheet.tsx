@@ -8,7 +8,7 @@ import { readLessonFile, decodeLessonFragment } from '../../../../storage/lesson
 import { lessonDrafts } from '../../../../storage/lesson-drafts.ts'
 import { texts } from '#text/lesson-plans'
 import type { SessionProps } from '../../state/session.ts'
-import { clearLinkedLessonFragment, linkedLessonFragment } from '../plan-link.ts'
+import { clearLinkedLessonFragment, linkedLessonFragment, linkedLessonTitle } from '../plan-link.ts'
 import { editedLesson } from '../lesson-links.tsx'
 import { planName, planNameAndLength } from '../names.ts'
 import { removeLesson, savedLessons, savedLessonsError, saveLesson, useSavedLessons } from '../saved-lessons.ts'
@@ -60,6 +60,12 @@ export function PlansSheet({ session }: SessionProps) {
     clearLinkedLessonFragment()
     if (hash !== null) void openLink(hash)
   }, [])
+  useEffect(() => {
+    const linked = [running?.plan, ...savedPlans].find(plan => plan && planName(plan) === linkedLessonTitle.peek())
+    if (linked === undefined) return
+    linkedLessonTitle.value = null
+    setEdited(linked)
+  }, [running, savedPlans])
   const renderRow = (plan: LessonPlan, onRemove?: () => void) => (
     <PlanRow key={planName(plan)} plan={plan} onStart={start} onChange={setEdited} onRemove={onRemove} />
   )

@@ -30,6 +30,7 @@ import { texts as instructorTexts } from '#text/instructor'
 import { texts } from '#text/lesson-plans'
 import { BotSetupFields } from '../../../bots/setup-fields.tsx'
 import { builtInGuidance, conceptCardName, missionName } from '../names.ts'
+import { MomentLink } from '../moment.tsx'
 import { QuestionEditor } from '../material/question-editor.tsx'
 import { withStartPosition } from './edits.ts'
 import { Button, Checkbox, SelectField } from '../../../../components/index.ts'
@@ -106,6 +107,7 @@ export function CueFields({
   return (
     <div class="plan-row">
       {cue.kind === 'text' && <SlideFields slide={cue} onChange={onChange} />}
+      {cue.kind === 'question' && cue.moment && <MomentLink moment={cue.moment} />}
       {cue.kind === 'question' && <QuestionEditor question={cue} onChange={onChange} />}
       {cue.kind === 'card' && (
         <SelectField

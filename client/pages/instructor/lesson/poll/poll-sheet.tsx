@@ -8,11 +8,14 @@ import { ownMaterialOf } from '#shared/lesson/plans/cues.ts'
 import type { QuestionCue } from '#shared/classroom/lesson/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
+import { texts as momentTexts } from '#text/ask-moment'
 import { texts as voteTexts } from '#text/vote'
 import { useDescribedQuestion } from '../puzzle.ts'
 import type { SessionProps, InstructorSession } from '../../state/session.ts'
 import { selectedCluster } from '../../state/session.ts'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
+import { momentChannel } from '../../../../model/replay/moment-channel.ts'
+import { askedFromReplay } from '../moment.tsx'
 import { headlineOf } from '../names.ts'
 import { canBeAsked, EMPTY_QUESTION, withoutEmptyOptions } from '../material/parts.tsx'
 import { unaskedQuestions } from '../round-questions.ts'
@@ -88,20 +91,25 @@ function PollForm({ session, lobby }: SessionProps) {
   const initialText = inRound
     ? (unasked.at(-1)?.text ?? currentRunbookState(session, lobby).cue?.question ?? '')
     : initialQuestion.value
-  const presets = preparedQuestions(session)
+  // The replay may move while the question is typed.
+  const [offered] = useState(momentChannel.offered.peek())
+  const presets = [...(offered === null ? [] : [offered.question]), ...preparedQuestions(session)]
   // Two questions of a lesson may have the same text, so the list goes by index.
   const [presetIndex, setPresetIndex] = useState(
-    initialText === '' ? 0 : presets.findIndex(({ text }) => text === initialText),
+    initialText === '' || (inRound && offered !== null) ? 0 : presets.findIndex(({ text }) => text === initialText),
   )
   const [question, setQuestion] = useState(presets[presetIndex] ?? { ...EMPTY_QUESTION, text: initialText })
   // Loaded on demand, because its preview needs the Markdown libraries.
   const editor = useLoaded(() => import('../material/question-editor.tsx'), [])
   const nameOf = (text: string | undefined): string =>
     text === undefined ? t.own : missed.includes(text) ? t.missed({ question: headlineOf(text) }) : headlineOf(text)
+  const moment = presetIndex === 0 ? offered : null
   const refusal = canBeAsked(question) ? null : t.needs
   const submit = (): void => {
     const { text, options, right } = withoutEmptyOptions(question)
-    if (refusal === null) askQuestion(session, { text, options, ...(right && { correctAnswer: right }) })
+    if (refusal !== null) return
+    askedFromReplay.value = moment && { text: text.trim(), moment }
+    askQuestion(session, { text, options, ...(right && { correctAnswer: right }) })
   }
   return (
     <Form class="ask-sheet" onSubmit={submit}>
@@ -109,9 +117,9 @@ function PollForm({ session, lobby }: SessionProps) {
       {presets.length > 0 && (
         <SelectField
           label={t.ready}
-          value={presets[presetIndex]?.text === question.text ? presetIndex : -1}
+          value={moment !== null || presets[presetIndex]?.text === question.text ? presetIndex : -1}
           options={[-1, ...presets.keys()]}
-          nameOf={index => nameOf(presets[index]?.text)}
+          nameOf={index => (index === 0 && offered !== null ? momentTexts.projected : nameOf(presets[index]?.text))}
           onChange={index => {
             setPresetIndex(index)
             setQuestion(presets[index] ?? EMPTY_QUESTION)

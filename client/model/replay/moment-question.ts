@@ -1,0 +1,75 @@
+// Words a moment of a replay as a question to the class. The question must stand alone, because the students' laptops
+// show no picture, and a colleague's copy of the lesson has none. It knows nodes only by their letters.
+
+import { waitActionFor } from '#shared/analysis/decisions/situations.ts'
+import type { QuestionCue } from '#shared/classroom/lesson/plan.ts'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { markOptions } from '#shared/review/moments/marked-options.ts'
+import type { MarkedOption } from '#shared/review/moments/marked-options.ts'
+import type { NodeScreen } from '#shared/review/moments/moments.ts'
+import { drawScreen } from '#shared/review/moments/pictures.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
+import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
+import { texts } from '#text/ask-moment'
+import type { ShownMoment } from './moment.ts'
+import type { ReplayRound } from './replay.ts'
+
+const PARAGRAPH_BREAK = '\n\n'
+
+const withoutEmphasis = (text: string): string => text.replaceAll('**', '')
+
+/** Returns the screen that the class sees during the vote. Null if the node had none, so that it sees the cluster. */
+export const screenToAskAbout = ({ screen }: ShownMoment): NodeScreen | null => (screen?.state === 'ok' ? screen : null)
+
+function nameOption({ label, note }: MarkedOption): string {
+  const withNote = note === undefined ? label : texts.withDetail({ label, detail: note })
+  return withNote.length <= OPTION_LENGTH_MAX ? withNote : label
+}
+
+function rightAnswerOf(options: readonly MarkedOption[], rule: string): Pick<QuestionCue, 'right'> {
+  const right = options.find(option => option.right !== null)
+  if (!right?.right) return {}
+  const { detail } = right.right
+  const others = options.filter(option => option !== right && option.isAllowed).map(({ label }) => label)
+  const sentences = [
+    withoutEmphasis(rule),
+    ...(detail === '' ? [] : [texts.rightDetail({ detail })]),
+    ...(others.length === 0 ? [] : [texts.alsoAllowed({ options: others })]),
+  ]
+  return { right: { option: options.indexOf(right), why: sentences.join(' ') } }
+}
+
+/**
+ * Returns the paragraphs of a card's question. Many cards leave the deciding facts to the board, so the second is the
+ * board's summary, or as many of its sentences as fit.
+ */
+export function paragraphsOf(mission: Mission, screen: NodeScreen): { card: string; board: string } {
+  if (screen.situation === null) return { card: '', board: '' }
+  const facts = withoutEmphasis(screen.situation.facts)
+  const { name } = topicHeading(mission.id)
+  const card = texts.question({ mission: name, node: screen.self.id, facts, isAsking: facts.endsWith('?') })
+  const { summary } = drawScreen(mission, screen, COMPACT_BOARD, { isOwn: true, names: {} })
+  const room = QUESTION_LENGTH_MAX - card.length - PARAGRAPH_BREAK.length
+  const board = summary.length <= room ? summary : summary.slice(0, summary.lastIndexOf('. ', room - 1) + 1)
+  return { card, board: board.trim() }
+}
+
+/**
+ * Returns the question that a moment's card asks. The instructor must type what it leaves empty: everything without a
+ * card, and the options if the card has only one, or more than a vote can have.
+ */
+export function questionOfMoment({ mission, replayed }: ReplayRound, moment: ShownMoment): QuestionCue {
+  const blank: QuestionCue = { kind: 'question', text: '', options: ['', ''] }
+  const screen = screenToAskAbout(moment)
+  if (!screen?.situation) return blank
+  const { self, situation, atMs } = screen
+  const { card, board } = paragraphsOf(mission, screen)
+  const text = [card, board].join(PARAGRAPH_BREAK).trim()
+  const { level } = replayed.recording.header.settings
+  // A card that was still open is marked like one that was never answered.
+  const openCard = { self, situation, atMs, level, action: waitActionFor(situation) }
+  const options = moment.options ?? markOptions(mission, { kind: 'late', mistake: null }, openCard)
+  if (options.length < 2 || options.length > OPTIONS_MAX) return { ...blank, text }
+  return { kind: 'question', text, options: options.map(nameOption), ...rightAnswerOf(options, situation.rule) }
+}
