@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import { isSwitch } from '#shared/describe/parameters.ts'
 import type { ClusterParameter, Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/parameters'
 import { Checkbox, SelectField } from './forms.tsx'
@@ -49,7 +50,7 @@ interface ParameterFieldProps {
 
 function ParameterField({ parameter, nodes, value, onChange }: ParameterFieldProps) {
   const { label, switchHint, min } = parameter
-  if (switchHint !== undefined)
+  if (isSwitch(parameter))
     return (
       <Checkbox
         class="parameter-switch"

@@ -3,6 +3,7 @@
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { getMissionIfLoaded } from '../../../loader/missions.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
+import { isSwitch } from '#shared/describe/parameters.ts'
 import { fitClusterSize } from '#shared/classroom/cluster-size.ts'
 import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -39,15 +40,19 @@ export function returnToLobby(props: SessionProps): void {
   void props.session.command({ kind: 'set-up', ...currentSetup(props) })
 }
 
+/** Returns those of `chosen` that are switches of the mission. They suit every stage and cluster size. */
+function onlySwitches({ setup: { parameters = {} } }: Mission, chosen: RoundSetup['chosen']): RoundSetup['chosen'] {
+  return Object.fromEntries(Object.entries(chosen).filter(([name]) => parameters[name] && isSwitch(parameters[name])))
+}
+
 /** Applies `change`, and fits the other settings to it. The server does the same for the faults. */
 export function updateSetup({ session, lobby }: SessionProps, change: Partial<RoundSetup>): void {
   const setup = { ...currentSetup({ session, lobby }), ...change }
   const mission = getMissionIfLoaded(setup.missionId)
   if (mission !== null) setup.clusterSize = fitClusterSize(mission, setup.position, setup.clusterSize)
   const isOtherCluster = setup.missionId !== lobby.missionId || setup.clusterSize !== lobby.clusterSize
-  // Parameters chosen for another mission or cluster size may be invalid here.
-  if (isOtherCluster)
-    setup.chosen = mission === null ? {} : setupOfStage(mission, setup.stage, setup.clusterSize).chosen
+  // Numbers chosen for another mission or cluster size may be invalid here.
+  if (isOtherCluster) setup.chosen = mission === null ? {} : onlySwitches(mission, setup.chosen)
   pendingSetups.set(session, setup)
   void session.command({ kind: 'set-up', ...setup, keepsBriefing: true }).finally(() =>
     setTimeout(() => {
@@ -61,7 +66,10 @@ export function updateSetup({ session, lobby }: SessionProps, change: Partial<Ro
  * position, which has its own.
  */
 function presetOf({ lobby }: SessionProps, mission: Mission, stage: RoundStage): Partial<RoundSetup> {
-  const { minutes, ...preset } = setupOfStage(mission, stage, lobby.clusterSize)
+  const { minutes, ...preset } = {
+    ...setupOfStage(mission, stage, lobby.clusterSize),
+    chosen: onlySwitches(mission, lobby.chosen),
+  }
   const current = getMissionIfLoaded(lobby.missionId) ?? mission
   const isChosen = lobby.minutes !== setupOfStage(current, lobby.stage ?? 'guided', lobby.clusterSize).minutes
   return isChosen && lobby.position === undefined ? preset : { ...preset, minutes }
