@@ -157,7 +157,7 @@ export class ClassSession implements CommandContext {
     })
     this.#isLogUnread = config.record.round > 0
     this.log = new ClassLog(config.store, config.classId, config.ownerEpoch, {
-      admit: records => this.quota.admit(records),
+      appending: records => this.quota.charge(records),
       failed: (why, isRefusal) => this.failures.diskFailed(why, isRefusal),
       recovered: wasFull => this.failures.diskRecovered(wasFull),
       lost: why => this.stopServing(why),

@@ -5,7 +5,7 @@
 // does harm.
 
 import { loadMission } from '#platform'
-import { isAddedFault } from '#shared/chaos/manual-faults.ts'
+import { isManualFault } from '#shared/chaos/manual-faults.ts'
 import { completeBotSetup } from '#shared/classroom/bot-setup.ts'
 import type { BotSetup } from '#shared/classroom/bot-setup.ts'
 import { fail } from '#shared/sim/model/assert.ts'
@@ -26,7 +26,7 @@ const COMPARE_INTERVAL_MS = 200
 
 /** Returns whether an input is the user's, and not a step of the plan that the run began with. */
 const isByHand = (input: Input): boolean =>
-  input.kind === 'fault' ? isAddedFault(input.id) : input.kind !== 'halt' || input.step === undefined
+  input.kind === 'fault' ? isManualFault(input.id) : input.kind !== 'halt' || input.step === undefined
 
 function differsOnlyInBelief(before: BotSetup, after: BotSetup): boolean {
   const a = completeBotSetup(missionOf(before), before)

@@ -21,8 +21,8 @@ export interface LogEvents {
   recovered(wasFull: boolean): void
   /** Called when this server has lost the class, or the class is gone. The server must stop serving it. */
   lost(why: string): void
-  /** An optional check before each append. Returns null to accept the records, or a message to reject them. */
-  admit?(records: readonly NewRecord[]): ServerError | null
+  /** Called with the records of each append, before they are written. */
+  appending?(records: readonly NewRecord[]): void
 }
 
 interface PendingAppend {
@@ -93,8 +93,7 @@ export class ClassLog {
   append(records: readonly NewRecord[]): Promise<void> {
     if (this.#closed) return Promise.reject(new NotStoredError({ code: 'class-moved' }))
     if (this.#pending.length >= PENDING_MAX) return Promise.reject(new NotStoredError({ code: 'storage-overloaded' }))
-    const refusal = this.#events.admit?.(records) ?? null
-    if (refusal !== null) return Promise.reject(new NotStoredError(refusal))
+    this.#events.appending?.(records)
     const done = new Promise<void>((resolve, reject) => {
       this.#pending.push({ records, resolve, reject })
     })

@@ -11,7 +11,10 @@ import { isPartitionButton } from './counterparts.ts'
 /** Returns whether the instructor started a fault, rather than a fault plan. */
 export const isManualFault = (id: string): boolean => /^h\d/.test(id)
 
-/** Returns whether a fault's id is that of a command during the round: `h` for one fault, or `p` for a plan. */
+/**
+ * Returns whether an instructor added a fault during the round: by hand (`h`), or in a round of version 3.0 or earlier
+ * by starting a plan (`p`).
+ */
 export const isAddedFault = (id: string): boolean => /^[hp]\d/.test(id)
 
 /** Prefix of the ids of the faults of a plan that the instructor chose. Those of the mission's own plan have none. */

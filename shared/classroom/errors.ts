@@ -33,7 +33,6 @@ export type ServerError =
   | { code: 'storage-limit-reached' }
   | { code: 'class-moved' }
   | { code: 'class-quota-exceeded'; maxMb: number }
-  | { code: 'plan-quota-exceeded'; maxMb: number }
   // Permissions
   | { code: 'instructor-only' }
   | { code: 'not-in-demo' }

@@ -134,8 +134,6 @@ export type InstructorCommand =
   | { kind: 'drop-message'; cluster: number; message: MessageId; copy: number }
   /** Ends all faults and cancels all fault plans. */
   | { kind: 'halt'; cluster: number | null }
-  /** Replaces the fault plan of the current round, which is how it is edited. Running faults continue. */
-  | { kind: 'run-plan'; cluster: number | null; plan: FaultPlan }
   /** Cancels a planned fault that has not started, and the steps that depend on it. */
   | { kind: 'cancel-fault'; cluster: number | null; id: string }
   /** Resets all clocks, undoing the effects of clock faults that are no longer active. */

@@ -107,7 +107,6 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
       copy: z.int().min(0).max(99),
     }),
     z.strictObject({ kind: z.literal('halt'), cluster: cluster.nullable() }),
-    z.strictObject({ kind: z.literal('run-plan'), cluster: cluster.nullable(), plan }),
     z.strictObject({ kind: z.literal('cancel-fault'), cluster: cluster.nullable(), id }),
     z.strictObject({ kind: z.literal('set-clocks'), cluster: cluster.nullable() }),
     z.strictObject({ kind: z.literal('rename'), student: id, name: z.string().max(TEXT_LENGTH_MAX * 2) }),

@@ -104,7 +104,7 @@ const COMMANDS: readonly object[] = [
   { kind: 'heal', cluster: 0, id: 'h1-fuzz' },
   { kind: 'halt', cluster: null },
   { kind: 'heal-all', cluster: null },
-  { kind: 'run-plan', cluster: null, plan },
+  { kind: 'cancel-fault', cluster: null, id: 'plan0' },
   { kind: 'plan', plan },
   { kind: 'set-clocks', cluster: null },
   { kind: 'resume' },

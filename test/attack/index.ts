@@ -35,7 +35,6 @@ import { pollution } from './cases/socket/pollution.ts'
 import { preflight } from './cases/socket/preflight.ts'
 import { recordingsCli } from './cases/http/recordings-cli.ts'
 import { recordingsPage } from './cases/http/recordings-page.ts'
-import { fullDisk } from './cases/resources/full-disk.ts'
 import { joinedOnce } from './cases/resources/joined-once.ts'
 import { waking } from './cases/resources/waking.ts'
 import { leftRunning } from './cases/resources/left-running.ts'
@@ -71,7 +70,7 @@ import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
 import { homeworkLockout } from './cases/work/homework-lockout.ts'
 import { secondWindow } from './cases/seats/second-window.ts'
-import { fastFullClass, planStream } from './cases/loop/busy-class.ts'
+import { fastFullClass, largePlan } from './cases/loop/busy-class.ts'
 import { fullRosterPages, fullRosterRequests } from './cases/loop/full-roster.ts'
 import { costlyHomework, moveBurst } from './cases/loop/homework-codes.ts'
 
@@ -101,7 +100,6 @@ export const attacks: { readonly [name: string]: Attack } = {
   'joined-once': joinedOnce,
   waking,
   'left-running': leftRunning,
-  'full-disk': fullDisk,
   'reading-again': repeatedReads,
   'many-answers': manyAnswers,
   'winning-setting': winningSetting,
@@ -148,7 +146,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'slow-refusals': costlyRefusals,
   'full-replay': fullReplay,
   'fast-full-class': fastFullClass,
-  'plan-stream': planStream,
+  'large-plan': largePlan,
   'move-burst': moveBurst,
   'costly-homework': costlyHomework,
   'costly-names': costlyNames,

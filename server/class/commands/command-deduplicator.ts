@@ -15,8 +15,8 @@ export function instructorAuthor(device: string): string {
 }
 
 /**
- * Returns the unique part of the id of the fault or fault plan that a command starts. It includes the instructor's
- * device name, because each device has its own sequence numbers.
+ * Returns the unique part of the id of the fault that a command starts. It includes the instructor's device name,
+ * because each device has its own sequence numbers.
  */
 export const faultIdSuffix = ({ author, seq }: CommandOrigin): string =>
   author === DEFAULT_AUTHOR ? String(seq) : `${seq}-${author.slice(DEFAULT_AUTHOR.length + 1)}`

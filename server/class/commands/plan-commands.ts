@@ -2,15 +2,11 @@ import { missions } from '#platform'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { CUSTOM_PLAN_PREFIX } from '#shared/chaos/manual-faults.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
-import type { FaultPlan } from '#shared/chaos/plan.ts'
-import type { ClassRecord, RoundRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
+import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import { NO_FAULT_PLAN } from '../../round/cluster/planned-inputs.ts'
 import type { InitialFaultPlan } from '../../round/cluster/planned-inputs.ts'
-import type { Cluster } from '../../round/cluster/cluster.ts'
-import type { Round } from '../../round/round.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
-import { faultIdSuffix } from './command-deduplicator.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 
 /**
@@ -45,26 +41,4 @@ export function validateCustomPlan({ plan, setup }: ClassRecord): Rejection | nu
           position: setup.position ?? null,
         })
   return problem === null ? null : { code: 'unfit-plan', error: problem }
-}
-
-/** Replaces the fault plans of the given clusters. Resolves to null once persisted, or to the reason for refusal. */
-export async function replaceFaultPlan(
-  round: Round,
-  clusters: readonly Cluster[],
-  plan: FaultPlan,
-  commandId: CommandOrigin,
-): Promise<Rejection | null> {
-  // The clusters of a round have the same mission, size and start position.
-  for (const { mission, sim, header } of clusters.slice(0, 1)) {
-    const problem = validatePlan(missions, plan, {
-      mission,
-      nodes: sim.ids.length,
-      position: header.settings.position ?? null,
-    })
-    if (problem !== null) return { code: 'unfit-plan', error: problem }
-  }
-  const { steps, seed } = plan
-  const id = `p${faultIdSuffix(commandId)}`
-  await round.submit(clusters, atMs => ({ kind: 'plan', atMs, id, steps, seed, instead: true }), commandId)
-  return null
 }

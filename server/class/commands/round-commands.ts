@@ -19,7 +19,6 @@ import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { hasRoomForFacts } from '../../round/cluster/fact-budget.ts'
 import type { IdempotencyKey } from '../../round/class-log.ts'
-import { replaceFaultPlan } from './plan-commands.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 
@@ -48,16 +47,7 @@ export async function extendRound(round: Round, commandId: IdempotencyKey): Prom
 type RoundCommandContext = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
 
 /** Commands that must not be observable from a student's page. */
-const HIDDEN_COMMANDS = [
-  'fault',
-  'heal',
-  'heal-all',
-  'halt',
-  'run-plan',
-  'cancel-fault',
-  'set-clocks',
-  'drop-message',
-] as const
+const HIDDEN_COMMANDS = ['fault', 'heal', 'heal-all', 'halt', 'cancel-fault', 'set-clocks', 'drop-message'] as const
 
 /** The commands that control a round's time. */
 type TimeCommandKind = 'pause' | 'resume' | 'speed' | 'step' | 'extend' | 'end'
@@ -113,8 +103,6 @@ async function dispatchRoundCommand(
     case 'halt':
       await round.submit(targets, atMs => ({ kind: 'halt', atMs }), commandId)
       return null
-    case 'run-plan':
-      return replaceFaultPlan(round, targets, command.plan, commandId)
     case 'cancel-fault': {
       const affected = targets.filter(cluster => cluster.isPlanned(command.id))
       if (affected.length === 0) return { code: 'fault-not-coming' }

@@ -9,11 +9,6 @@ export const CLASS_BYTES_MAX = 1_000 * MB
 /** Fraction of a storage limit at which instructors are warned. */
 export const WARNING_SHARE = 0.8
 /**
- * Part of the quota available for fault plans, which are large and are written once per cluster. It allows about 60
- * plan changes in the largest class.
- */
-const PLANS_BYTES_MAX = 10 * MB
-/**
  * Storage that a cluster's finished round needs outside the log: `HEADER_BYTES` for its recording header, plus
  * `STORED_FACT_BYTES` for each compressed fact.
  */
@@ -30,8 +25,6 @@ export interface QuotaEvents {
 // The cast is safe because only this program writes the log.
 const entryOf = ({ body }: NewRecord): RecordingEntry => body as RecordingEntry
 
-const isPlan = (entry: RecordingEntry): boolean => entry.t === 'input' && entry.input.kind === 'plan'
-
 /** Estimates the stored size of a log record, in bytes. */
 export const estimateRecordBytes = ({ body }: NewRecord): number => ROW_BYTES + byteLength(JSON.stringify(body))
 
@@ -40,7 +33,6 @@ export class DiskQuota {
   readonly #bytesMax: number
   readonly #events: QuotaEvents
   #bytes = 0
-  #plansBytes = 0
   #hasWarned = false
 
   constructor(bytesMax: number, events: QuotaEvents) {
@@ -57,25 +49,18 @@ export class DiskQuota {
   count(records: readonly NewRecord[]): void {
     for (const record of records) {
       const entry = entryOf(record)
-      const bytes = estimateRecordBytes(record)
-      this.#bytes += bytes + (entry.t === 'closed' ? HEADER_BYTES + entry.facts * STORED_FACT_BYTES : 0)
-      if (isPlan(entry)) this.#plansBytes += bytes
+      this.#bytes += estimateRecordBytes(record)
+      if (entry.t === 'closed') this.#bytes += HEADER_BYTES + entry.facts * STORED_FACT_BYTES
     }
   }
 
-  /**
-   * Counts records that are about to be written and returns null, or returns the reason for refusing them. Only fault
-   * plans are ever refused.
-   */
-  admit(records: readonly NewRecord[]): ServerError | null {
-    if (this.#plansBytes >= PLANS_BYTES_MAX && records.map(entryOf).some(isPlan))
-      return { code: 'plan-quota-exceeded', maxMb: PLANS_BYTES_MAX / MB }
+  /** Counts records that are about to be written, and reports a quota that is nearly or fully used. */
+  charge(records: readonly NewRecord[]): void {
     this.count(records)
     if (this.refusal !== null) this.#events.exceeded(this.refusal)
     else if (!this.#hasWarned && this.#bytes >= this.#bytesMax * WARNING_SHARE) {
       this.#hasWarned = true
       this.#events.low({ code: 'class-quota-low', maxMb: this.#bytesMax / MB })
     }
-    return null
   }
 }

@@ -25,8 +25,8 @@ const stepOf = (input: Input | PlanInput): string | undefined =>
  */
 export class PlannedInputs {
   /**
-   * The running fault plans: the round's initial plan and those that the instructor started. A manual `halt` cancels
-   * all of them. Only a round that version 1.1 began can have several at once.
+   * The running fault plans. A manual `halt` cancels all of them. Only a round that version 3.0 or earlier began can
+   * have others than its initial plan, and only one of version 1.1 several at once.
    */
   #plans: RunningPlan[] = []
   /** The start parameters of each plan, parallel to `#plans`. */
@@ -167,7 +167,7 @@ export class PlannedInputs {
       }))
     const step = stepOf(input)
     if (step !== undefined) this.#due = this.#due.filter(dueInput => stepOf(dueInput) !== step)
-    // A halt or a replacing plan also drops the faults that fell due while it was being persisted.
+    // A halt, or a replacing plan in an older log, also drops the faults that fell due while it was being persisted.
     else if (input.kind === 'halt' || (input.kind === 'plan' && input.instead === true)) {
       this.#due = []
       this.#plans = []

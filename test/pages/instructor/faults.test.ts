@@ -65,11 +65,11 @@ describe('injecting faults', () => {
   })
 
   test('says that a planned partition waits for the held one, also once it is overdue', async () => {
-    const { view, instructor, command } = await openPausedRound(site)
+    const { view, instructor, command } = await openPausedRound(site, 0, 'election', makePlan([partitionStep(5_000)]))
     await view.select(viewText.faults.networkLasts, viewText.faults.untilHealed)
     await view.user.click(await view.find('.quick-fault', partition.title))
     await view.find('.fault-label')
-    await command({ kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(2_000)]) }, { kind: 'resume' })
+    await command({ kind: 'resume' })
     await advanceToSimTime(site, instructor, 10_000)
     await command({ kind: 'pause' })
     await view.find('.stage-clock', /^0:1\d$/)
@@ -156,9 +156,10 @@ describe('injecting faults', () => {
   })
 
   test('shows and heals a planned fault that no menu offers', async () => {
-    const { view, command } = await openFaults()
+    const plan = makePlan([partitionStep(0, { type: 'ring', params: {} })])
+    const { view } = await openPausedRound(site, 0, 'election', plan)
+    await showSection(view, 'faults')
     const { title } = faultText.types.ring
-    await command({ kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(0, { type: 'ring', params: {} })]) })
     await view.find('.fault-chip', title)
     await heal(view, title)
     await view.waitForText(activeIn('Heron', 0))

@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { texts as faultText } from '#text/faults'
@@ -286,11 +284,8 @@ describe('the instructor view during a round', () => {
       const reachHeadline = (text: string) => advanceUntilShown(site, view, '.round-headline', text)
       await view.find('.stage-label')
       await reachHeadline(attention.idle({ cluster: nameOf(5), count: 2 }))
-      const steps = [
-        { do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null },
-      ] as const
-      const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Isolate the leader', missionId: null, seed: null, steps }
-      await expectOk(instructor.command({ kind: 'run-plan', cluster: 0, plan }))
+      const isolateLeader = { type: 'partition', params: { side: ['leader'] }, durationMs: null, seed: 1 }
+      await expectOk(instructor.command({ kind: 'fault', cluster: 0, ...isolateLeader }))
       await reachHeadline(attention.leaders({ cluster: nameOf(0), count: 2 }))
       await view.find('.cluster-row', viewText.clusters.leaders({ count: 2 }))
       await view.find('.round-headline h2', new RegExp(attention.stuck({ cluster: nameOf(2), seconds: '\\d+' })))

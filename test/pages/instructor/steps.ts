@@ -1,5 +1,6 @@
 // Steps that the page tests of the instructor view share.
 
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { StudentCredentials } from '#shared/wire/work.ts'
 import { texts as betweenText } from '#text/between-rounds'
@@ -89,9 +90,15 @@ export async function showDrawerSection(view: Tab, section: keyof typeof between
 }
 
 /** Opens the instructor view of a paused round at speed 4, in clusters of five. No bot stands in for a student. */
-export async function openPausedRound(site: Site, studentCount = 0, mission = 'election', hasFaultPlan = false) {
+export async function openPausedRound(
+  site: Site,
+  studentCount = 0,
+  mission = 'election',
+  faults: boolean | FaultPlan = false,
+) {
   const created = await openClass(site, studentCount)
-  await startRound(created.instructor, 5, hasFaultPlan, { mission, level: 'L2' })
+  if (typeof faults !== 'boolean') await created.command({ kind: 'plan', plan: faults })
+  await startRound(created.instructor, 5, faults !== false, { mission, level: 'L2' })
   await created.command({ kind: 'stand-in', afterS: 0 }, { kind: 'pause' })
   const view = await created.openView()
   await view.find('.stage-label')

@@ -65,10 +65,11 @@ describe('a resent command', () => {
     { kind: 'halt', cluster: null },
     { kind: 'heal-all', cluster: null },
     { kind: 'set-clocks', cluster: null },
-    { kind: 'run-plan', cluster: null, plan: planFor('A') },
+    { kind: 'cancel-fault', cluster: null, id: 'own.plan0' },
     { kind: 'end' },
   ])('is acknowledged and not logged again: $kind', async body => {
-    const { session, clock, command } = await openSmallClass('round')
+    const { session, clock, command, run } = await openSmallClass('briefing')
+    await run({ kind: 'plan', plan: planFor('A') }, { kind: 'start', chaos: true })
     const send = async () => [
       await command({ kind: 'pause' }, 49),
       await command(body, 50),
@@ -110,7 +111,7 @@ describe('a command in a running round', () => {
     [{ kind: 'heal', cluster: 0, id: 'none' }, 'fault-ended'],
     [{ kind: 'drop-message', cluster: 0, message: 'none', copy: 0 }, 'message-not-in-flight'],
     [{ ...FAULT, type: 'constructor' }, 'fault-not-found'],
-    [{ kind: 'run-plan', cluster: 0, plan: planFor('E') }, 'unfit-plan'],
+    [{ kind: 'cancel-fault', cluster: 0, id: 'none' }, 'fault-not-coming'],
     [{ kind: 'bot', student: 'none', on: true }, 'student-not-playing'],
     [{ kind: 'message', student: 'none', text: 'Hello' }, 'student-not-connected'],
   ])('is refused if it is an impossible $kind', async (body, code) => {

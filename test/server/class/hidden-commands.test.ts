@@ -48,15 +48,15 @@ test('fault commands do not update the lobby, which would reveal them to student
       title: 'Cut',
       missionId: null,
       seed: null,
-      steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
+      steps: [{ do: 'fault', atMs: 60_000, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
     }
     // Choosing the next round's plan is hidden too.
     expect([
-      await countLobbyUpdates({ kind: 'plan', plan }),
       await countLobbyUpdates({ kind: 'plan', plan: null }),
+      await countLobbyUpdates({ kind: 'plan', plan }),
     ]).toEqual([0, 0])
     await countLobbyUpdates({ kind: 'brief' })
-    await countLobbyUpdates({ kind: 'start', chaos: false })
+    await countLobbyUpdates({ kind: 'start', chaos: true })
     // Pause, so that no timer updates interfere.
     expect(await countLobbyUpdates({ kind: 'pause' })).toBeGreaterThan(0)
     const fault = (n: number): Promise<number> =>
@@ -65,7 +65,7 @@ test('fault commands do not update the lobby, which would reveal them to student
       await fault(0),
       await countLobbyUpdates({ kind: 'heal', cluster: 0, id: `h${seq}` }),
       await fault(0),
-      await countLobbyUpdates({ kind: 'run-plan', cluster: null, plan }),
+      await countLobbyUpdates({ kind: 'cancel-fault', cluster: null, id: 'own.plan0' }),
       await countLobbyUpdates({ kind: 'set-clocks', cluster: null }),
       await countLobbyUpdates({ kind: 'heal-all', cluster: null }),
       await countLobbyUpdates({ kind: 'halt', cluster: null }),

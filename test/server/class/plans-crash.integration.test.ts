@@ -62,41 +62,32 @@ test("a custom plan survives a crash and replaces the mission's plan until it is
   expect(student.all('plan')).toEqual([])
 })
 
-test('a plan started mid-round resumes after a crash with its pending condition, and a halt persists', async () => {
+test('a plan resumes after a crash with its pending condition, and a halt persists', async () => {
   const server = await startHeldServer()
   const opened = await openClassAt(server.url)
   const instructor = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
   for (let n = 0; n < 6; n++) await joinAt(server.url, opened.code, { role: 'student', name: `Student ${n}` })
-  await startRound(instructor, 5)
-  await server.apply(
-    instructor.command(
-      {
-        kind: 'run-plan',
-        cluster: null,
-        plan: makePlan([
-          partitionStep(0, { id: 'mark', durationMs: 500 }),
-          { do: 'halt', atMs: 1_000 },
-          noLeaderStep(8_000),
-        ]),
-      },
-      101,
-    ),
-  )
+  const plan = makePlan([
+    partitionStep(0, { id: 'mark', durationMs: 500 }),
+    { do: 'halt', atMs: 1_000 },
+    noLeaderStep(8_000),
+  ])
+  await expectOk(instructor.command({ kind: 'plan', plan }))
+  await startRound(instructor, 5, true)
   await server.clock.advanceUntil(
     'the plan to begin',
     () => startedFaults(instructor, 0).length === 1 && startedFaults(instructor, 1).length === 1,
   )
   await server.apply(instructor.command({ kind: 'halt', cluster: 1 }))
-  const beganMs = startedFaults(instructor, 0)[0]!.atMs
-  await advanceToSimTime(server, instructor, beganMs + 4_000)
+  await advanceToSimTime(server, instructor, 4_000)
   await server.crashAndRestart()
 
   const host2 = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
   const { clusters } = await host2.first('instructorView')
-  expect(startedFaults(host2).map(({ fault }) => fault)).toEqual(['p101.mark'])
+  expect(startedFaults(host2).map(({ fault }) => fault)).toEqual(['own.mark'])
   // A new page receives the running plans with their start times and steps.
   expect(clusters.map(({ plans }) => plans.map(({ name, fromMs, steps }) => [name, fromMs, steps.length]))).toEqual([
-    [['p101', beganMs, 3]],
+    [['own', 0, 3]],
     [],
   ])
   await server.apply(
@@ -107,14 +98,14 @@ test('a plan started mid-round resumes after a crash with its pending condition,
   )
   await expectOk(host2.command({ kind: 'resume' }))
   const fault = await server.clock.advanceUntil('the condition to hold', () =>
-    startedFaults(host2).find(started => started.fault === 'p101.lonely'),
+    startedFaults(host2).find(started => started.fault === 'own.lonely'),
   )
   // The timing is unaffected, except that a queued input may delay the evaluation by a few ms.
-  expect(fault.atMs - beganMs).toBeGreaterThanOrEqual(8_000)
-  expect(fault.atMs - beganMs).toBeLessThan(8_200)
+  expect(fault.atMs).toBeGreaterThanOrEqual(8_000)
+  expect(fault.atMs).toBeLessThan(8_200)
   // The plan's halt step does not run again, so the fault injected after the restart stays active.
-  expect(endedFaultIds(host2)).toEqual(['p101.mark'])
-  await advanceToSimTime(server, host2, beganMs + 11_000)
-  expect(startedFaults(host2, 1).map(started => started.fault)).toEqual(['p101.mark'])
+  expect(endedFaultIds(host2)).toEqual(['own.mark'])
+  await advanceToSimTime(server, host2, 11_000)
+  expect(startedFaults(host2, 1).map(started => started.fault)).toEqual(['own.mark'])
   await server.apply(host2.command({ kind: 'end' }))
 })

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { missions } from '#shared/missions/index.ts'
+import { inputsOf } from '#shared/recording/format.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import {
@@ -47,6 +48,7 @@ describe('the custom plan for the next rounds', () => {
         /steps\[0\]\.params\.share must be a whole number from 1 to 100 %, not 120\.$/,
       ],
       [makePlan([partitionStep(1.5)]), /steps\[0\]\.atMs must be/],
+      [makePlan([partitionStep(0, { id: 'x.y' })]), /steps\[0\]\.id must be/],
       [
         makePlan([partitionStep(1, { params: JSON.parse('{"side": [[["A"]]]}') as never })]),
         /steps\[0\]\.params\.side/,
@@ -77,163 +79,61 @@ describe('the custom plan for the next rounds', () => {
     expect(factsOf(instructor, 0).filter(fact => fact.kind.startsWith('fault'))).toEqual([])
     await server.apply(instructor.command({ kind: 'end' }))
   })
-})
 
-describe('a plan started during a round', () => {
-  test('runs until a halt cancels it', async () => {
-    const { instructor, students } = await createTestClass(server.url, 6)
-    expect(await instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan([partitionStep(0)]) })).toEqual({
-      ok: false,
-      reason: textOf({ code: 'no-round' }),
-    })
-    await startRound(instructor, 5)
-    expect(instructor.lobby.clusters).toHaveLength(2)
-    await advanceToSimTime(server, instructor, 2_000)
-    const steps = [
-      partitionStep(0, { id: 'cut' }),
-      partitionStep(1_000, { id: 'again', type: 'pause', params: { nodes: ['any'] }, durationMs: 2_000 }),
-      partitionStep(600, { id: 'later', when: { kind: 'after', fault: 'again', ms: 600_000 } }),
-      partitionStep(9_000),
-    ]
-    await server.apply(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
-    // A resent command is acknowledged but does not start the plan again.
-    await server.apply(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
-    const planNames = (): string[] =>
-      [0, 1].map(
-        cluster =>
-          instructor
-            .all('plans')
-            .findLast(item => item.cluster === cluster)
-            ?.plans.map(({ name }) => name)
-            .join(' ') ?? 'nothing',
-      )
-    await server.clock.advanceUntil('the page to hear of the plan', () => planNames().join() === 'p102,p102')
-    await server.clock.advanceUntil(
-      'the second steps',
-      () => startedFaults(instructor, 1).length === 2 && startedFaults(instructor, 0).length === 2,
+  test('blocks the start if it has a clock fault that the mission does not allow', async () => {
+    const { instructor } = await createTestClass(server.url, 1)
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 5 }))
+    const plan = makePlan([partitionStep(0, { type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } })])
+    await expectOk(instructor.command({ kind: 'plan', plan }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    const error = { code: 'refused', path: 'steps[0].type', refusal: { code: 'bent-clocks' } } as const
+    expect(await instructor.command({ kind: 'start', chaos: true })).toEqual(
+      refusedWith(formatRejection({ code: 'unfit-plan', error })),
     )
-    const [first, second] = [startedFaults(instructor, 0), startedFaults(instructor, 1)]
-    expect(first.map(({ fault }) => fault).toSorted()).toEqual(['p102.again', 'p102.cut'])
-    expect(second.map(({ fault }) => fault)).toEqual(['p102.cut', 'p102.again'])
-    expect(second[0]!.atMs).toBeGreaterThan(2_000)
-    expect(second[1]!.atMs - second[0]!.atMs).toBe(1_000)
-    await server.apply(instructor.command({ kind: 'halt', cluster: 0 }))
-    await server.clock.advanceUntil('the partition to end', () => endedFaultIds(instructor, 0).includes('p102.cut'))
-    await server.clock.advanceUntil('the page to hear that they are called off', () => planNames().join() === ',p102')
-    // The other cluster's plan continues.
-    const third = await server.clock.advanceUntil('the last step', () => startedFaults(instructor, 1)[2])
-    expect([third.fault, third.atMs - second[0]!.atMs]).toEqual(['p102.plan3', 9_000])
-    expect(startedFaults(instructor, 0)).toHaveLength(2)
-    for (const [targetCluster, value, reason] of [
-      [7, makePlan([partitionStep(0)]), textOf({ code: 'cluster-not-found' })],
-      [
-        null,
-        makePlan([partitionStep(0, { params: { side: ['G'] } })]),
-        /^The fault plan does not fit this round: steps\[0\]\.params\.side must list/,
-      ],
-      [
-        null,
-        makePlan([partitionStep(0, { type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } })]),
-        formatRejection({
-          code: 'unfit-plan',
-          error: { code: 'refused', path: 'steps[0].type', refusal: { code: 'bent-clocks' } },
-        }),
-      ],
-      [null, makePlan([partitionStep(0, { id: 'x.y' })]), /"command\.plan" cannot be read: steps\[0\]\.id must be/],
-      [null, null, /The plan must be an object, not null/],
-    ] as const)
-      expect(await instructor.command({ kind: 'run-plan', cluster: targetCluster, plan: value as FaultPlan })).toEqual(
-        refusedWith(reason),
-      )
-    expect(await students[0]!.command({ kind: 'run-plan', cluster: null, plan: makePlan([partitionStep(0)]) })).toEqual(
-      {
-        ok: false,
-        reason: textOf({ code: 'instructor-only' }),
-      },
-    )
-    await server.apply(instructor.command({ kind: 'end' }))
-    const { recordings } = await instructor.first('recordings')
-    for (const { id } of recordings) {
-      const read = parseRecording(await (await fetch(`${server.url}/api/recordings/${id}`)).text())
-      if (!read.ok) throw new Error(read.error)
-      expect(read.recording.entries.filter(entry => entry.t === 'input' && entry.input.kind === 'plan')).toHaveLength(1)
-      expect(replay(read.recording, read.damage)).toMatchObject({ damage: null, digestOk: true, closed: true })
-    }
   })
 })
 
-describe('a replacing plan', () => {
-  test("replaces one cluster's plans, leaves active faults alone, and replays", async () => {
-    const { instructor, students } = await createTestClass(server.url, 6)
-    await startRound(instructor, 5)
-    await server.apply(
-      instructor.command(
-        {
-          kind: 'run-plan',
-          cluster: null,
-          plan: makePlan([
-            partitionStep(0, { id: 'now', durationMs: 60_000 }),
-            partitionStep(5_000, { id: 'soon' }),
-            partitionStep(300_000, { id: 'late' }),
-          ]),
-        },
-        201,
-      ),
-    )
+describe('a running plan', () => {
+  /** Starts a round of two clusters, and advances it until the first of three faults has started in both. */
+  async function startPlannedRound() {
+    const { instructor } = await createTestClass(server.url, 6)
+    const plan = makePlan([
+      partitionStep(0, { id: 'cut' }),
+      partitionStep(5_000, { id: 'pause', type: 'pause', params: { nodes: ['any'] }, durationMs: 2_000 }),
+      partitionStep(9_000, { id: 'last' }),
+    ])
+    await expectOk(instructor.command({ kind: 'plan', plan }))
+    await startRound(instructor, 5, true)
     await server.clock.advanceUntil(
-      'the first cuts',
-      () => startedFaults(instructor, 0).length === 1 && startedFaults(instructor, 1).length === 1,
+      'the cuts',
+      () => startedFaults(instructor, 0)[0] && startedFaults(instructor, 1)[0],
     )
-    expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]) })).toEqual({
-      ok: false,
-      reason: textOf({ code: 'instructor-only' }),
-    })
-    expect(
-      await instructor.command({
-        kind: 'run-plan',
-        cluster: 0,
-        plan: makePlan([partitionStep(0, { params: { side: ['G'] } })]),
-      }),
-    ).toEqual(refusedWith(/^The fault plan does not fit this round/))
-    await server.apply(
-      instructor.command(
-        { kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(9_000, { id: 'other' })]) },
-        212,
-      ),
-    )
-    const planNames = (): string[] =>
-      [0, 1].map(
-        cluster =>
-          instructor
-            .all('plans')
-            .findLast(item => item.cluster === cluster)
-            ?.plans.map(({ name }) => name)
-            .join(' ') ?? 'nothing',
-      )
-    await server.clock.advanceUntil('the page to hear of it', () => planNames().join() === 'p212,p201')
-    await server.clock.advanceUntil(
-      'the other cluster to go on as planned',
-      () => startedFaults(instructor, 1).length === 2,
-    )
-    await server.clock.advanceUntil('the other cut', () => startedFaults(instructor, 0).length === 2)
-    expect(startedFaults(instructor, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])
-    // An empty plan cancels all others and heals nothing.
-    await server.apply(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]) }))
-    await server.clock.advanceUntil(
-      'nothing to be planned',
-      () =>
-        (
-          instructor
-            .all('plans')
-            .findLast(item => item.cluster === 0)
-            ?.plans.flatMap(({ steps }) => steps) ?? []
-        ).length === 0,
-    )
-    expect(endedFaultIds(instructor, 0)).not.toContain('p201.now')
+    const startedIds = () => [0, 1].map(cluster => startedFaults(instructor, cluster).map(({ fault }) => fault))
+    return { instructor, startedIds }
+  }
+
+  test('is cancelled by a halt, in that cluster only', async () => {
+    const { instructor, startedIds } = await startPlannedRound()
+    await server.apply(instructor.command({ kind: 'halt', cluster: 0 }))
+    await advanceToSimTime(server, instructor, 11_000)
+    expect(startedIds()).toEqual([['own.cut'], ['own.cut', 'own.pause', 'own.last']])
+    expect(endedFaultIds(instructor, 0)).toEqual(['own.cut'])
+    expect(instructor.all('plans').at(-1)).toEqual({ cluster: 0, plans: [] })
     await server.apply(instructor.command({ kind: 'end' }))
-    for (const { id } of (await instructor.first('recordings')).recordings) {
+  })
+
+  test('skips a cancelled fault, and its recording replays', async () => {
+    const { instructor, startedIds } = await startPlannedRound()
+    await server.apply(instructor.command({ kind: 'cancel-fault', cluster: null, id: 'own.pause' }))
+    await advanceToSimTime(server, instructor, 11_000)
+    expect(startedIds()).toEqual([0, 1].map(() => ['own.cut', 'own.last']))
+    await server.apply(instructor.command({ kind: 'end' }))
+    const { recordings } = await instructor.first('recordings')
+    expect(recordings).toHaveLength(2)
+    for (const { id } of recordings) {
       const read = parseRecording(await (await fetch(`${server.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
+      expect(inputsOf(read.recording).filter(({ kind }) => kind === 'cancel-fault')).toHaveLength(1)
       expect(replay(read.recording, read.damage)).toMatchObject({ damage: null, digestOk: true, closed: true })
     }
   })

@@ -1,30 +1,9 @@
 import { PassThrough } from 'node:stream'
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
-import { DiskQuota, CLASS_BYTES_MAX } from '#server/class/resources/disk-quota.ts'
 import { RecordingDownloads } from '#server/http/downloads/downloads.ts'
 import { chooseClassToEvict } from '#server/ownership/class-registry.ts'
 import { memoryStore } from '../store/memory.ts'
-
-test('gives every class its full allowance of fault plans, and exempts other inputs', () => {
-  const limits = CLASS_BYTES_MAX
-  const record = (input: object) => ({
-    round: 1,
-    cluster: 0,
-    author: null,
-    clientSeq: null,
-    body: { t: 'input', input },
-  })
-  const halfMb = record({ kind: 'plan', id: 'p'.repeat(500_000) })
-  const admittedMb = (): number => {
-    const quota = new DiskQuota(limits, { low() {}, exceeded() {} })
-    let mb = 0
-    while (mb < 20 && quota.admit([halfMb]) === null) mb += 0.5
-    expect(quota.admit([record({ kind: 'act' })])).toBeNull()
-    return mb
-  }
-  expect(Array.from({ length: 7 }, admittedMb)).toEqual([10, 10, 10, 10, 10, 10, 10])
-})
 
 test('evicts an idle class first, then from the largest network, and never an active class for a peer', () => {
   const lesson = { network: 'school', isIdle: false, isRecentlyRequested: false, hasPlayed: true, students: 40 }

@@ -20,14 +20,14 @@ describe('the disk quota', () => {
   test('counts a record in UTF-8, with 100 bytes for its row', () =>
     expect(estimateRecordBytes(recordOf('é'))).toBe(104))
 
-  test('warns once at 80%, and reports but allows every write from 100% on', () => {
+  test('warns once at 80%, and reports every write from 100% on', () => {
     const events: string[] = []
     let count = 0
     const quota = new DiskQuota(1_040, {
       low: () => events.push(`low ${count}`),
       exceeded: () => events.push(`exceeded ${count}`),
     })
-    while (++count <= 11) expect(quota.admit([recordOf('é')])).toBeNull()
+    while (++count <= 11) quota.charge([recordOf('é')])
     expect(events).toEqual(['low 8', 'exceeded 10', 'exceeded 11'])
   })
 
@@ -60,7 +60,7 @@ describe('the disk quota', () => {
     await run({ kind: 'pause' })
     session.quota.count([recordOf({ t: 'closed', facts: 1e9 })])
     holdNext(store, 'append').release(OVERLOADED)
-    session.quota.admit([])
+    session.quota.charge([])
     await clock.settle()
     expect(await logged('end')).toEqual([])
     await run({ kind: 'set-clocks', cluster: null })

@@ -10,7 +10,6 @@ import { restoreClass } from '#server/ownership/restore.ts'
 import { RECORDS_PER_READ } from '#server/store/limits.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import { textOf, until } from '../harness/classroom.ts'
-import { LONG_PLAN } from '../harness/long-plan.ts'
 import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
 import { systemClock } from '#server/infra/clock.ts'
@@ -185,7 +184,8 @@ test('reports a debrief of another version as unreadable', async () => {
 test('warns near the disk quota, then ends the round and refuses new ones, even after a restart', async () => {
   const { session, instructor, ana, restart } = await startRunningClass(100_000)
   await instructor.command({ kind: 'pause' })
-  for (let n = 0; n < 40; n++) await instructor.command(LONG_PLAN)
+  for (let n = 0; n < 1_000 && session.quota.refusal === null; n++)
+    await instructor.command({ kind: 'set-clocks', cluster: null })
   await until('the debrief', () => ana.received.result)
   expect(instructor.received.notice?.map(textOf)).toEqual([
     textOf({ code: 'class-quota-low', maxMb: 0.1 }),

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { ClassLog, ignoreNotStored, RoundLog } from '#server/round/class-log.ts'
-import type { LogEvents, NotStoredError } from '#server/round/class-log.ts'
+import type { NotStoredError } from '#server/round/class-log.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import { holdNext } from '../store/hold.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -13,7 +13,6 @@ async function setUp() {
     failed: vi.fn(),
     recovered: vi.fn(),
     lost: vi.fn(),
-    admit: vi.fn<NonNullable<LogEvents['admit']>>(() => null),
   }
   const log = new ClassLog(store, 'C', 1, events)
   /** Appends inputs, and resolves to `stored` or to the reason why they were not. */
@@ -68,12 +67,6 @@ describe('ClassLog', () => {
       'stored',
       'storage-overloaded',
     ])
-  })
-
-  test('stores nothing that is not admitted', async () => {
-    const { events, append, stored } = await setUp()
-    events.admit.mockReturnValue({ code: 'recording-full' })
-    expect([await append(1), await stored()]).toEqual(['recording-full', []])
   })
 
   test('closes after its pending appends, and rejects later ones', async () => {

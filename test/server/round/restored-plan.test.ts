@@ -69,6 +69,21 @@ test('a restore resubmits neither a logged step nor one that a halt cancelled', 
   }
 })
 
+test('a plan that version 3.0 recorded in place of another cancels its steps, and leaves its faults running', () => {
+  const fault: RecordingEntry = {
+    t: 'input',
+    input: { kind: 'fault', atMs: 500, id: 'p1.cut', type: 'partition', params: { side: ['A'] }, durationMs: null },
+  }
+  const replacement: RecordingEntry = {
+    t: 'input',
+    input: { kind: 'plan', atMs: 1_000, id: 'p2', steps: [partitionStep({ atMs: 7_000 })], seed: 1, instead: true },
+  }
+  const replaced = planEntry(partitionStep({}), partitionStep({ id: 'later', atMs: 3_000 }))
+  const { cluster, due } = restoreFrom(replaced, fault, replacement, WATERMARK)
+  expect(due).toMatchObject([{ id: 'p2.cut', atMs: 8_000 }])
+  expect(cluster.sim.world.faults).toMatchObject([{ id: 'p1.cut' }])
+})
+
 describe("a plan's halt", () => {
   const entryOf = (input: Input): RecordingEntry => ({ t: 'input', input })
   const partitionEntry = (id: string, node: string, durationMs: number | null) =>

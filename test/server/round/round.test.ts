@@ -3,7 +3,6 @@ import { wasRunning } from '#server/class/auto-resume.ts'
 import { lobbyFields } from '#server/class/lobby.ts'
 import type { ClusterLog } from '#server/round/class-log.ts'
 import { onTick } from '#server/round/round.ts'
-import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { partial } from '../../helpers/partial.ts'
 import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
@@ -39,14 +38,14 @@ describe('a round whose write fails', () => {
   })
 
   test('retries a planned input after 250 ms', async () => {
-    const { store, clock, run, logged } = await setUp()
+    const { round, store, clock, run, logged } = await setUp()
     await run({ kind: 'pause' })
     const plan = holdNext(store, 'append')
-    const started = run({
-      kind: 'run-plan',
-      cluster: 0,
-      plan: { format: PLAN_FORMAT, title: 'Halt', missionId: null, seed: null, steps: [{ do: 'halt', atMs: 0 }] },
-    })
+    const started = round.submit(
+      round.clusters.slice(0, 1),
+      atMs => ({ kind: 'plan', atMs, id: 'p1', seed: null, steps: [{ do: 'halt', atMs: 0 }] }),
+      null,
+    )
     await plan.reached
     holdNext(store, 'append').release(OVERLOADED)
     plan.release()

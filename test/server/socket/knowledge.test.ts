@@ -5,6 +5,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { Effects } from '#shared/sim/model/mission-model.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
+import { makePlan, partitionStep } from '../harness/chaos.ts'
 import { createTestClass, expectOk, startRound } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../harness/frames.ts'
@@ -224,7 +225,18 @@ describe('what a student receives over the wire', () => {
 
   test('contains no leak under clock faults, holds, rate limits, flapping and a fault plan', async () => {
     const { instructor, students } = await createTestClass(server.url, 3)
-    await startRound(instructor, 5, false, { mission: 'planted', level: 'L2' })
+    const steps = [
+      partitionStep(500, {
+        id: 'zq-step',
+        type: 'reorder',
+        params: { from: ['all'], to: ['any'], share: 90, gap: 1 },
+        durationMs: null,
+        when: { kind: 'no-leader', forMs: 1_000 },
+      }),
+      partitionStep(60_000, { id: 'zq-step-later' }),
+    ]
+    await expectOk(instructor.command({ kind: 'plan', plan: makePlan(steps, { title: 'zq-plan' }) }))
+    await startRound(instructor, 5, true, { mission: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
     const links = { from: everybody, to: everybody }
     const fault = (
@@ -240,29 +252,7 @@ describe('what a student receives over the wire', () => {
     await fault('pause', { nodes: ['C'] }, 8_000)
     await fault('clock-bump', { nodes: ['C'], byMs: 5_000 })
     await fault('slow-node', { nodes: ['D'], workMs: 400 })
-    await server.apply(
-      instructor.command({
-        kind: 'run-plan',
-        cluster: null,
-        plan: {
-          format: 'netsplit-plan/1',
-          title: 'zq-plan',
-          missionId: null,
-          seed: null,
-          steps: [
-            {
-              do: 'fault',
-              id: 'zq-step',
-              atMs: 500,
-              type: 'reorder',
-              params: { from: ['all'], to: ['any'], share: 90, gap: 1 },
-              durationMs: null,
-              when: { kind: 'no-leader', forMs: 1_000 },
-            },
-          ],
-        },
-      }),
-    )
+    await server.apply(instructor.command({ kind: 'cancel-fault', cluster: null, id: 'own.zq-step-later' }))
     for (const page of [students[0]!, students[1]!])
       expect(await page.act({ kind: 'start-election' })).toEqual({ ok: true })
     await server.clock.advanceUntil('C to wake up', () => factsOf(instructor).some(fact => fact.kind === 'resumed'))

@@ -213,7 +213,7 @@ function nextInput(
   }
   return pickOne<Input>(randomInt, [
     { kind: 'bookmark', atMs, text: 'look' },
-    { kind: 'speed', atMs, speed: 2 },
+    n % 2 === 0 ? { kind: 'speed', atMs, speed: 2 } : { kind: 'cancel-fault', atMs, id: 'plan0' },
     { kind: 'phase', atMs, phase: 'paused' },
     { kind: 'prediction', atMs, seat, n: 1, question: 'who', answer: 'A', confidence: 50 },
   ])

@@ -18,7 +18,6 @@ const commandBuilders: {
   readonly [K in InstructorCommand['kind']]: (student: string) => Extract<InstructorCommand, { kind: K }>
 } = {
   fault: () => ({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 }),
-  'run-plan': () => ({ kind: 'run-plan', cluster: null, plan }),
   plan: () => ({ kind: 'plan', plan }),
   outage: () => ({ kind: 'outage', id: 'github-2018' }),
   'cancel-fault': () => ({ kind: 'cancel-fault', cluster: null, id: 'plan0' }),

@@ -26,17 +26,16 @@ export const controlCharacters: Attack = {
         .flatMap(({ seats }) => [...seats].map(({ name }) => name))
         .find(name => name?.startsWith('R')),
     )
+    const plan = await instructor.command({
+      kind: 'plan',
+      plan: { format: 'netsplit-plan/1', title: INVISIBLE, missionId: null, seed: null, steps: [] },
+    })
+    assertBlocked(!plan.ok, 'a plan may be called so')
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'message', student: null, text: INVISIBLE }))
     await expectOk(instructor.command({ kind: 'ask', text: INVISIBLE, options: [INVISIBLE, `2 ${INVISIBLE}`] }))
     const { question } = await eve.first('question', item => item.question !== null)
     const text = textOf(await eve.first('notice'))
-    const plan = await instructor.command({
-      kind: 'run-plan',
-      cluster: null,
-      plan: { format: 'netsplit-plan/1', title: INVISIBLE, missionId: null, seed: null, steps: [] },
-    })
-    assertBlocked(!plan.ok, 'a plan may be called so')
     // Only a question may have several lines.
     const questionLines = question?.text.replaceAll('\n', ' ') ?? ''
     const displayedTexts = [...names, renamed, text, questionLines, ...(question?.options ?? [])].filter(

@@ -5,9 +5,8 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { PLAN_STEPS_MAX } from '#shared/chaos/plan.ts'
 import { CLUSTER_SIZE_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { createTestClass, expectOk, joinAt, until } from '../../../server/harness/classroom.ts'
+import { createTestClass, expectOk, factsOf, joinAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
-import { assertBlocked } from '../../attack.ts'
 import type { Attack, AttackContext } from '../../attack.ts'
 
 const INSTRUCTOR_PAGES = 7
@@ -17,11 +16,12 @@ const STUDENTS = { test: 10 * CLUSTER_SIZE_MAX, measured: STUDENTS_MAX }
 const STALL_CPU_MS_MAX = 75
 
 /** Starts a round of a full class at the highest speed. `openPages` opens the other instructor views. */
-async function startFullClass({ target: { url }, loadSize }: AttackContext, missionId: string) {
+async function startFullClass({ target: { url }, loadSize }: AttackContext, missionId: string, plan?: FaultPlan) {
   const { opened, instructor, students } = await createTestClass(url, loadSize(STUDENTS))
   const openPage = (device: string): Promise<TestPage> =>
     joinAt(url, opened.code, { role: 'instructor', secret: opened.secret, device })
   await expectOk(instructor.command({ kind: 'set-up', missionId, level: 'L2', clusterSize: CLUSTER_SIZE_MAX }))
+  if (plan !== undefined) await expectOk(instructor.command({ kind: 'plan', plan }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
   await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
@@ -60,37 +60,35 @@ export const fastFullClass: Attack = {
 }
 
 /** A plan with as many steps as a plan can have, all due at once. */
-const largePlan: FaultPlan = {
+const LARGE_PLAN: FaultPlan = {
   format: PLAN_FORMAT,
   title: 'Large',
   missionId: null,
   seed: null,
   steps: Array.from({ length: PLAN_STEPS_MAX }, () => ({
     do: 'fault',
-    atMs: 0,
+    atMs: 8_000,
     type: 'crash',
     params: { nodes: ['A'] },
     durationMs: 1,
   })),
 }
 
-export const planStream: Attack = {
-  description: 'an instructor starts the largest fault plan in every cluster, as often as messages are accepted',
+export const largePlan: Attack = {
+  description: 'all steps of the largest fault plan fall due at once in every cluster',
   isHeavy: true,
   async run(context) {
     const { target, loadSize } = context
-    const { instructor, students, openPages } = await startFullClass(context, 'election')
+    const { instructor, students, openPages } = await startFullClass(context, 'election', LARGE_PLAN)
+    await expectOk(instructor.command({ kind: 'pause' }))
     const pages = await openPages()
-    const start = () => instructor.command({ kind: 'run-plan', cluster: null, plan: largePlan })
     await target.health()
-    const replies = Array.from({ length: 100 }, start)
-    for (const endMs = performance.now() + loadSize(ATTACK_MS); performance.now() < endMs; await sleep(50))
-      replies.push(start())
-    const all = await Promise.all(replies)
-    assertBlocked(all[0]?.ok === true, `the first plan was refused: ${JSON.stringify(all[0])}`)
+    await expectOk(instructor.command({ kind: 'resume' }))
+    await until('the faults', () => factsOf(instructor, 0).some(({ kind }) => kind === 'fault-started'))
+    await sleep(loadSize(ATTACK_MS))
     const summary = await assertNoStall(context)
     await endRound(instructor)
     await Promise.all([instructor, ...pages, ...students].map(page => page.leave()))
-    return `${all.filter(({ ok }) => ok).length} of ${all.length} plans started; ${summary}`
+    return summary
   },
 }

@@ -1,14 +1,15 @@
-import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { expectOk, joinAt, openClassAt, startRound, until } from '../../../server/harness/classroom.ts'
+import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-const runPlan: InstructorCommand = {
-  kind: 'run-plan',
+const crash = (node: string): InstructorCommand => ({
+  kind: 'fault',
   cluster: 0,
-  plan: { format: PLAN_FORMAT, title: 'Later', missionId: null, seed: null, steps: [{ do: 'halt', atMs: 200_000 }] },
-}
+  type: 'crash',
+  params: { nodes: [node] },
+  durationMs: 30_000,
+})
 
 export const coInstructor: Attack = {
   description: "a co-instructor's page takes the name of the host's, and the numbers of its commands",
@@ -21,13 +22,10 @@ export const coInstructor: Attack = {
       assertBlocked((await co.first('instructors')).pages === 2, "the host's page was put out")
       await startRound(instructor, 3)
       await instructor.first('instructorView')
-      // Each plan replaces the one before, so both commands were done if two names appear. An update carries only the
-      // newest plan, so the second command waits until the first plan has been seen.
-      const planNames = () => new Set(instructor.all('plans').flatMap(({ plans }) => plans.map(({ name }) => name)))
-      for (const [index, page] of [co, instructor].entries()) {
-        await expectOk(page.command(runPlan, 100))
-        await until(`the name of plan ${index + 1}`, () => planNames().size === index + 1)
-      }
+      await expectOk(co.command(crash('A'), 100))
+      await expectOk(instructor.command(crash('B'), 100))
+      const faultIds = () => factsOf(instructor, 0).flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))
+      await until('two faults with ids of their own', () => new Set(faultIds()).size === 2)
       await expectOk(instructor.command({ kind: 'end' }))
     }
     return 'both pages stayed, and the commands of each were done'

@@ -44,9 +44,9 @@ export const pollution: Attack = {
       { kind: 'set-up', missionId: '__proto__', level: 'L0', clusterSize: 3 },
       { kind: 'rename', student: '__proto__', name: 'x' },
       { kind: 'rename', student: 'constructor', name: 'x' },
+      { kind: 'cancel-fault', cluster: null, id: '__proto__' },
       {
-        kind: 'run-plan',
-        cluster: null,
+        kind: 'plan',
         plan: {
           format: 'netsplit-plan/1',
           title: 'x',
