@@ -1,7 +1,8 @@
 // Components bind the actions of the key map that they offer. One listener per page decides whether a press belongs to
 // the lesson or to whatever has the focus.
 
-import { useLayoutEffect } from 'preact/hooks'
+import { createContext } from 'preact'
+import { useContext, useLayoutEffect } from 'preact/hooks'
 import { readKey } from '../model/read-key.ts'
 
 // The keys of a lesson, which are the same in the instructor view, on one screen and in the projector view.
@@ -55,19 +56,32 @@ const USES_ARROWS = 'input, select, [role=slider]'
 /** The actions that repeat while their key is held. */
 const REPEATING: readonly KeyAction[] = ['step', 'cycle']
 
-const bindings = new Set<KeyHandlers>()
+/** The name of the dialog whose keys the components below bind. Null for the page, whose keys a dialog suspends. */
+export const KeyScope = createContext<string | null>(null)
+
+/** The bound handlers, and the scope of each. */
+const bindings = new Map<KeyHandlers, string | null>()
 
 /** Binds actions while the calling component is mounted. A layout effect runs at once, even in a hidden tab. */
 export function useKeyActions(handlers: KeyHandlers): void {
+  const scope = useContext(KeyScope)
   useLayoutEffect(() => {
-    bindings.add(handlers)
+    bindings.set(handlers, scope)
     return () => void bindings.delete(handlers)
   })
 }
 
-/** Returns the handler that is bound to an action, if any. */
-export const handlerOf = (action: KeyAction): KeyHandlers[KeyAction] =>
-  [...bindings].find(handlers => handlers[action] !== undefined)?.[action]
+const handlerIn = (scope: string | null, action: KeyAction): KeyHandlers[KeyAction] =>
+  [...bindings].find(([handlers, ofScope]) => ofScope === scope && handlers[action] !== undefined)?.[0][action]
+
+/** Returns the handler that the page has bound to an action, if any. */
+export const handlerOf = (action: KeyAction): KeyHandlers[KeyAction] => handlerIn(null, action)
+
+/** Returns the name of the topmost dialog if it binds keys of its own, or else null. */
+function activeScope(): string | null {
+  const name = [...document.querySelectorAll('dialog[open]')].at(-1)?.getAttribute('data-dialog') ?? null
+  return [...bindings.values()].includes(name) ? name : null
+}
 
 /** Returns whether somebody without a mouse needs this key to operate or scroll the focused element. */
 function isNeededBy(focused: Element, key: string): boolean {
@@ -93,19 +107,20 @@ export function listenForKeys(): void {
   addEventListener('pointerdown', () => (isFocusFromPointer = true), true)
   addEventListener('keydown', event => {
     const key = keyNameOf(event)
-    const action = actionsOfKey(key).find(handlerOf)
+    const scope = activeScope()
+    const action = actionsOfKey(key).find(candidate => handlerIn(scope, candidate))
     if (action !== 'next' && action !== 'back' && action !== 'blank') isFocusFromPointer = false
     if (action === undefined || event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return
     const focused = event.target instanceof Element ? event.target : document.body
     if (isTyped(focused, key) || (!isFocusFromPointer && isNeededBy(focused, key))) return
 
     const dialog = document.querySelector<HTMLDialogElement>('dialog[open]')
-    if (dialog !== null && action !== 'blank') {
+    if (dialog !== null && scope === null && action !== 'blank') {
       // A dialog must not strand a clicker, and the lesson must not move unseen behind it.
       if (key === 'PageDown') dialog.close()
       return
     }
     event.preventDefault()
-    if (!event.repeat || REPEATING.includes(action)) handlerOf(action)?.(key)
+    if (!event.repeat || REPEATING.includes(action)) handlerIn(scope, action)?.(key)
   })
 }

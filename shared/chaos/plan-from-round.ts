@@ -6,7 +6,7 @@ import { specialSeatOf } from '../sim/create-world.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
-import type { PlanCondition, PlannedFault } from '../sim/model/plan.ts'
+import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import type { Json, NodeId, SimMs } from '../sim/model/types.ts'
 import { isFaultParams } from '../sim/validate-fault.ts'
 import { sameJson } from '../util/json.ts'
@@ -16,6 +16,7 @@ import type { LockHolder } from './leaders.ts'
 import { isManualFault } from './manual-faults.ts'
 import { fitTitle, PLAN_CHARS_MAX, PLAN_FORMAT, PLAN_STEPS_MAX } from './plan.ts'
 import type { FaultPlan } from './plan.ts'
+import { stepId } from './plan-runner.ts'
 import { withoutStep } from './plan-steps.ts'
 import { dependsOnLeader } from './selectors.ts'
 import { formatReference, itemsOf, referencedIds } from './step-references.ts'
@@ -84,27 +85,30 @@ function withoutUnusedIds(plan: FaultPlan): FaultPlan {
   return { ...plan, steps }
 }
 
-/**
- * Returns a plan with the faults that started in a round, planned or by hand, at their times and for as long as they
- * lasted. `facts` may be the stored facts of any version. Messages that were dropped by hand are no faults.
- */
-export function buildPlanFromRound(
+type RoundHeader = Pick<RecordingHeader, 'seed' | 'settings' | 'nodes'>
+
+/** Turns faults into steps with their aims, and with ids that no step of `others` has. */
+function aimSteps(
   mission: MissionModel,
-  header: Pick<RecordingHeader, 'seed' | 'settings' | 'nodes'>,
-  facts: Iterable<Fact>,
-  title: string,
-): FaultPlan {
+  header: RoundHeader,
+  faults: readonly PlayedFault[],
+  others: readonly PlanStep[] = [],
+): { steps: PlannedFault[]; manualIds: Set<string> } {
+  const takenIds = new Set(others.map(stepId))
+  let count = others.length
   const ids = header.nodes
   const roles = mission.setup.assignRoles?.(ids, specialSeatOf(header))
   /** The nodes of the steps that may hit others next time, by their references. */
   const earlier = new Map<string, Json>()
   const manualIds = new Set<string>()
   const steps: PlannedFault[] = []
-  for (const played of findPlayedFaults(mission, facts)) {
+  for (const played of faults) {
     const { type, params, atMs } = played.start
     const fault = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
     if (fault === undefined || !isFaultParams(params)) continue
-    const id = `s${steps.length + 1}`
+    do count++
+    while (takenIds.has(`s${count}`))
+    const id = `s${count}`
     const aimed = inferAim(fault, params, { ids, roles, leader: played.leader, holder: played.holder?.node }, earlier)
     const when = conditionOf(fault, aimed, played, ids)
     steps.push({
@@ -120,5 +124,30 @@ export function buildPlanFromRound(
     for (const field of nodeFieldsOf(fault))
       if (!sameJson(aimed[field], params[field])) earlier.set(formatReference({ step: id, field }), params[field] ?? [])
   }
+  return { steps, manualIds }
+}
+
+/**
+ * Returns a plan with the faults that started in a round, planned or by hand, at their times and for as long as they
+ * lasted. `facts` may be the stored facts of any version. Messages that were dropped by hand are no faults.
+ */
+export function buildPlanFromRound(
+  mission: MissionModel,
+  header: RoundHeader,
+  facts: Iterable<Fact>,
+  title: string,
+): FaultPlan {
+  const { steps, manualIds } = aimSteps(mission, header, findPlayedFaults(mission, facts))
   return fitLimits({ format: PLAN_FORMAT, title: fitTitle(title), missionId: mission.id, seed: null, steps }, manualIds)
+}
+
+/** Adds to a plan the faults that were injected by hand in a round. The result may exceed a plan's limits. */
+export function withManualFaults(
+  plan: FaultPlan,
+  mission: MissionModel,
+  header: RoundHeader,
+  facts: Iterable<Fact>,
+): FaultPlan {
+  const manual = findPlayedFaults(mission, facts).filter(({ start }) => isManualFault(start.fault))
+  return { ...plan, steps: [...plan.steps, ...aimSteps(mission, header, manual, plan.steps).steps] }
 }

@@ -19,6 +19,12 @@ export const stepsOfRound = (round: RoundCue): LessonStep[] => [
   { kind: 'debrief', minutes: DEBRIEF_MINUTES, cues: RESULT_PARTS.map(part => ({ kind: 'result', part })) },
 ]
 
+export const stepOfQuestion = (question: QuestionCue): LessonStep => ({
+  kind: 'discuss',
+  minutes: QUESTION_MINUTES,
+  cues: [question],
+})
+
 /** Returns a lesson of 15 minutes: Join, a round and its debrief. */
 export const newLesson = (missionId: string): LessonPlan => ({
   format: LESSON_FORMAT,
@@ -41,4 +47,4 @@ export const appendRound = (plan: LessonPlan, round: RoundCue): LessonPlan => ap
 
 /** Adds a step with a question before the lesson's ending. */
 export const appendQuestion = (plan: LessonPlan, question: QuestionCue): LessonPlan =>
-  appendSteps(plan, [{ kind: 'discuss', minutes: QUESTION_MINUTES, cues: [question] }])
+  appendSteps(plan, [stepOfQuestion(question)])

@@ -7,22 +7,46 @@ import {
   originsOf,
   planOfDraft,
   removeSelected,
+  replaceSelected,
   splitAllDecks,
 } from '#client/pages/instructor/lesson/plans/edits.ts'
 import { canBeAsked, withoutEmptyOptions } from '#client/pages/instructor/lesson/material/parts.tsx'
+import { newLesson } from '#shared/lesson/plans/own-lesson.ts'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
+import { missionIdAt } from '#shared/lesson/plans/rounds.ts'
 
 const slide = { kind: 'text', title: 'Welcome', markdown: '' } as const
 const draftAt = (step: number) => createDraft(firstLesson, 'Mine', { step, cue: 0 })
 
 describe('the draft of a lesson', () => {
   test('moves a slide into the next step, with its minute', () => {
-    const draft = moveSelected(addCue(draftAt(2), slide), 1)
-    expect(planOfDraft(draft).steps.slice(2, 4)).toMatchObject([
-      firstLesson.steps[2],
-      { minutes: 4, cues: [slide, { kind: 'round' }] },
+    const draft = moveSelected(addCue(createDraft(firstLesson, 'Mine', { step: 1, cue: 1 }), slide), 1)
+    expect(planOfDraft(draft).steps.slice(1, 3)).toMatchObject([
+      firstLesson.steps[1],
+      { minutes: 2, cues: [slide, { kind: 'rules' }] },
     ])
-    expect(originsOf(draft).slice(0, 6)).toEqual([0, 1, 2, 3, null, 4])
+    expect(originsOf(draft).slice(0, 6)).toEqual([0, 1, 2, null, 3, 4])
+  })
+
+  describe('with a second round', () => {
+    const draft = addCue(createDraft(newLesson('heartbeat'), 'Mine', { step: 1, cue: 0 }), newCue('round', 'paxos'))
+    const outlineOf = ({ plan }: typeof draft): string[] =>
+      plan.steps.map(({ kind }, step) => (kind === 'play' ? missionIdAt(plan, { step, cue: 0 }) : kind))
+
+    test('has it and its debrief after the debrief of the first', () =>
+      expect(outlineOf(draft)).toEqual(['orient', 'heartbeat', 'debrief', 'paxos', 'debrief']))
+
+    test('moves it with its debrief', () => {
+      expect(outlineOf(moveSelected(draft, -1))).toEqual(['orient', 'paxos', 'debrief', 'heartbeat', 'debrief'])
+      expect(moveSelected(moveSelected(draft, -1), 1)).toEqual(draft)
+      expect(moveSelected(draft, 1)).toEqual(draft)
+    })
+
+    test('removes it with its debrief', () =>
+      expect(planOfDraft(removeSelected(draft)).steps).toEqual(newLesson('heartbeat').steps))
+
+    test('shortens its step with it', () =>
+      expect(replaceSelected(draft, { kind: 'round', minutes: 3 }).plan.steps[3]?.minutes).toBe(4))
   })
 
   test.each([0, 2, 5])('is unchanged by adding a slide at step %i and removing it', step =>

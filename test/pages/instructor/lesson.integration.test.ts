@@ -339,7 +339,7 @@ describe('a lesson', () => {
     const { badLine, inCue, max } = lessonPlanText.wrong
     for (const [good, bad, error] of [
       ['"first",', '"first"', badLine({ line: 4 })],
-      ['"option": 1', '"option": 4', `${inCue({ step: 2, cue: 2 })}: "right.option" ${max.number({ bound: 1 })}`],
+      ['"option": 1', '"option": 4', `${inCue({ step: 3, cue: 1 })}: "right.option" ${max.number({ bound: 1 })}`],
     ] as const) {
       await upload(new File([(await file.text()).replace(good, bad)], 'bad.json'))
       await view.waitForText(`bad.json: ${error}`)

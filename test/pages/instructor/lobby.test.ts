@@ -6,7 +6,6 @@ import { texts as studentText } from '#text/students'
 import { texts as playText } from '#text/play'
 import { texts as projectorText } from '#text/projector'
 import { texts as lessonPlanText } from '#text/lesson-plans'
-import { texts as stageText } from '#text/stages'
 import { expectOk, until } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass, pressSpaceFor, setAdvanced, showDrawerSection } from './steps.ts'
@@ -104,7 +103,7 @@ describe("the instructor's lobby", () => {
     view.profile.localStorage.setItem('netsplit-lesson-drafts', JSON.stringify([{ base, plan, selected: { step: 0 } }]))
     await view.reload()
     await view.click('button', lessonPlanText.edit.openDraft)
-    await view.click('button', lessonPlanText.edit.down({ what: lessonPlanText.edit.step({ n: 1 }) }))
+    await view.click('button', lessonPlanText.edit.addRound)
     await view.click('button', lessonPlanText.edit.start)
     expect((await startedPlan())?.mission).toEqual({ missionId: 'quorum-store', level: 'L1' })
   })
@@ -136,7 +135,7 @@ describe("the instructor's lobby", () => {
   test('offers the saved version of the first lesson', { tags: 'slow' }, async () => {
     const { view, startedPlan } = await openLobby()
     await view.click('button', lessonPlanText.edit.open)
-    await view.waitForText(lessonPlanText.step({ name: stageText.names.guided, minutes: 5 }))
+    await view.waitForText(lessonPlanText.edit.total({ minutes: 60 }))
     await view.fill(lessonPlanText.edit.name, 'Week one')
     await view.click('button', lessonPlanText.edit.save)
     await view.press('{Escape}')

@@ -44,7 +44,7 @@ export function useTool({ session, lobby }: SessionProps): Pick<ToolProps, 'tool
       const node = picked ?? selectedCluster(session)?.nodes[0]
       setTool(tool?.kind === 'node-view' || node === undefined ? null : { kind: 'node-view', node })
     },
-    close: () => setTool(null),
+    close: tool === null ? undefined : () => setTool(null),
   })
   return { tool, setTool }
 }

@@ -1,29 +1,24 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
-import { CUE_KINDS, needsMission, STEPS_MAX } from '#shared/classroom/lesson/plan.ts'
-import type { Cue, CuePosition, QuestionCue, LessonPlan, LessonStep } from '#shared/classroom/lesson/plan.ts'
+import { CUE_KINDS, needsMission } from '#shared/classroom/lesson/plan.ts'
+import type { Cue, CuePosition, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { SLIDE_MARKDOWN_LENGTH_MAX } from '#shared/classroom/lesson/slides.ts'
+import { changeTopic, withCurrentTopic } from '#shared/lesson/plans/change-topic.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
-import {
-  cueAt,
-  cuePositionsOf,
-  isChallengeCue,
-  isOwnMaterial,
-  isResultWithoutRound,
-} from '#shared/lesson/plans/cues.ts'
+import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
+import { OWN_LESSON } from '#shared/lesson/plans/own-lesson.ts'
 import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import type { LessonPlanError } from '#shared/lesson/plans/plan-file.ts'
+import { scheduleRounds } from '#shared/lesson/plans/round-setup.ts'
+import type { ScheduledRound } from '#shared/lesson/plans/round-setup.ts'
+import { missionIdAt, missionIdsOf } from '#shared/lesson/plans/rounds.ts'
 import { lacksMission } from '#shared/lesson/topics.ts'
-import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import type { Deck } from '#shared/lesson/markup/deck.ts'
-import { withoutHiddenSlides } from '#shared/lesson/markup/hidden-slides.ts'
-import { textsOf } from '#shared/lesson/markup/notes.ts'
-import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { Button } from '../../../../components/index.ts'
-import { Icon } from '../../../../components/icon.tsx'
 import { Menu } from '../../../../components/menu.tsx'
 import { UnsavedWorkNotice } from '../../../../components/unsaved-work.tsx'
+import { getMissionIfLoaded } from '../../../../loader/missions.ts'
 import { warnOfUnsavedWork } from '../../../../navigation/sign-out.ts'
 import {
   discardDraft,
@@ -36,28 +31,25 @@ import type { LessonDraft } from '../../../../storage/lesson-drafts.ts'
 import { texts as controlTexts } from '#text/lesson-controls'
 import { texts } from '#text/lesson-plans'
 import type { InstructorSession } from '../../state/session.ts'
-import { cueName, planName, stepName } from '../names.ts'
-import { useUnusable } from '../material/unusable.tsx'
+import { missionName, planName } from '../names.ts'
 import { canBeAsked } from '../material/parts.tsx'
-import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import { saveLesson } from '../saved-lessons.ts'
 import { startLesson } from '../start-lesson.tsx'
 import { exportLesson } from '../lesson-links.tsx'
 import { InputField } from '../../../../components/input-field.tsx'
 import {
   addCue,
-  addStep,
   createDraft,
-  moveSelected,
   newCue,
   originsOf,
   planOfDraft,
   removeSelected,
   replaceWithDeck,
   splitAllDecks,
-  withSteps,
+  withRowSelected,
 } from './edits.ts'
-import { OrderControls, CueFields, StepFields } from './step-fields.tsx'
+import { Outline } from './outline.tsx'
+import { SelectedEntry } from './selected-entry.tsx'
 import { formatLessonPlanError } from './format-error.ts'
 
 const t = texts.edit
@@ -83,15 +75,17 @@ export function LessonPlanEditor({ session, initialPlan, onDone, onBack }: Lesso
   const draftOf = (plan: LessonPlan): LessonDraft =>
     createDraft(
       plan,
-      plan.title ?? t.ownTitle({ title: planName(plan) }).slice(0, TITLE_LENGTH_MAX),
-      running !== null && isRunning(plan) ? running.at : { step: 0, cue: 0 },
+      plan.title ?? defaultTitleOf(plan),
+      running !== null && isRunning(plan) ? running.at : firstSelectionOf(plan),
     )
-  const [draft, setDraft] = useState(() => findDraft(initialPlan) ?? draftOf(initialPlan))
-  /** The draft before the latest change, if that change removed or split something. */
+  const [edited, setDraft] = useState(() => findDraft(initialPlan) ?? draftOf(initialPlan))
+  const draft = withRowSelected(edited)
+  /** The draft before the latest change, if that change removed, split or replaced something. */
   const [undoDraft, setUndoDraft] = useState<LessonDraft | null>(null)
   const [feedback, setFeedback] = useState<string | null>(null)
   const { base, plan } = draft
   const stored = findDraft(base)
+  const rounds = scheduleInClass(session, plan)
   useLayoutEffect(() => {
     if (stored === undefined || sameJson(stored.plan, plan)) return
     setDraft(stored)
@@ -120,6 +114,15 @@ export function LessonPlanEditor({ session, initialPlan, onDone, onBack }: Lesso
     setUndoDraft(draft)
     const summary = t[hadSettings ? 'splitWithoutSettings' : 'split']({ count: slides.length })
     setFeedback(hiddenCount === 0 ? summary : `${summary} ${t.hiddenLeftOut({ count: hiddenCount })}`)
+  }
+  const replaceTopic = (missionId: string): void => {
+    const changed = changeTopic(plan, missionId)
+    change({
+      ...withTopicOf(draft, changed),
+      selected: { step: Math.min(draft.selected.step, changed.steps.length - 1) },
+    })
+    setUndoDraft(draft)
+    setFeedback(t.topicChanged({ mission: missionName(missionId) }))
   }
   const discard = (): void => {
     if (isStale()) return
@@ -156,6 +159,11 @@ export function LessonPlanEditor({ session, initialPlan, onDone, onBack }: Lesso
   }
   /** Starts or updates the lesson, even if its edits cannot be saved. They then stay a draft. */
   const run = async (valid: LessonPlan): Promise<void> => {
+    const refused = rounds.find(({ unplayable }) => unplayable !== null)
+    if (refused?.unplayable) {
+      setDraft({ ...draft, selected: refused.at })
+      return setFeedback(t.unplayable({ setting: refused.unplayable }))
+    }
     const saved = findDraft(base) === undefined ? null : await saveLesson(session, valid, base)
     const titled = saved?.ok === true ? saved.value : valid
     if (isRunning(base)) {
@@ -180,7 +188,7 @@ export function LessonPlanEditor({ session, initialPlan, onDone, onBack }: Lesso
   return (
     <div class="plan-editor">
       <UnsavedWorkNotice />
-      <div class="plan-row">
+      <div class="plan-row plan-head">
         <AddButtons draft={draft} onChange={change} />
         <InputField
           labelClass="plan-line"
@@ -189,10 +197,19 @@ export function LessonPlanEditor({ session, initialPlan, onDone, onBack }: Lesso
           maxLength={TITLE_LENGTH_MAX}
           onInput={title => change({ ...draft, plan: { ...plan, title } })}
         />
+        <p class="quiet">{t.total({ minutes: plannedMinutes(plan) })}</p>
       </div>
       <div class="plan-columns">
-        <Outline draft={draft} onChange={setDraft} />
-        <SelectedEntry draft={draft} onChange={change} onRemove={remove} onSplit={split} />
+        <Outline draft={draft} rounds={rounds} onSelect={selected => setDraft({ ...draft, selected })} />
+        <SelectedEntry
+          session={session}
+          draft={draft}
+          rounds={rounds}
+          onChange={next => change(withTopicOf(next, withCurrentTopic(next.plan)))}
+          onRemove={remove}
+          onSplit={split}
+          onChangeTopic={replaceTopic}
+        />
       </div>
       <footer>
         <p role="status">{feedback}</p>
@@ -243,125 +260,57 @@ interface DraftProps {
 }
 
 function AddButtons({ draft, onChange }: DraftProps) {
-  const { missionId } = draft.plan.mission
-  const builtIn = CUE_KINDS.map(kind => newCue(kind, missionId)).filter(
-    cue => !isOwnMaterial(cue) && !(needsMission(cue) && lacksMission(missionId)),
+  const { step, cue = 0 } = draft.selected
+  const missionId = missionIdAt(draft.plan, { step, cue })
+  const add = (kind: Cue['kind']) => () => onChange(addCue(draft, newCue(kind, missionId)))
+  const otherKinds = CUE_KINDS.filter(
+    kind => !Object.hasOwn(t.kinds, kind) && !(needsMission(newCue(kind, missionId)) && lacksMission(missionId)),
   )
   return (
-    <>
-      <Button kind="light" icon="plus" onClick={() => onChange(addCue(draft, newCue('text')))}>
-        {t.addSlide}
+    <div class="plan-add">
+      <Button kind="light" icon="plus" label={t.addRound} onClick={add('round')}>
+        {t.kinds.round}
       </Button>
-      <Button kind="light" icon="plus" onClick={() => onChange(addCue(draft, newCue('question')))}>
-        {t.addQuestion}
+      <Button kind="light" icon="plus" label={t.addSlide} onClick={add('text')}>
+        {t.kinds.text}
+      </Button>
+      <Button kind="light" icon="plus" label={t.addQuestion} onClick={add('question')}>
+        {t.kinds.question}
       </Button>
       <Menu label={t.addCue}>
-        {builtIn.map(cue => (
-          <Button key={cue.kind} kind="quiet" onClick={() => onChange(addCue(draft, cue))}>
-            {texts.cues[cue.kind]}
+        {otherKinds.map(kind => (
+          <Button key={kind} kind="quiet" onClick={add(kind)}>
+            {texts.cues[kind]}
           </Button>
         ))}
-        {draft.plan.steps.length < STEPS_MAX && (
-          <Button kind="quiet" onClick={() => onChange(addStep(draft, newCue('text')))}>
-            {t.addStep}
-          </Button>
-        )}
       </Menu>
-    </>
-  )
-}
-
-/** Lists the steps and their cues. They are radio buttons, so the list is one tab stop and the arrow keys select. */
-function Outline({ draft, onChange }: DraftProps) {
-  const { plan, selected } = draft
-  const list = useRef<HTMLDivElement>(null)
-  useLayoutEffect(() => {
-    list.current?.querySelector(':checked')?.scrollIntoView({ block: 'nearest' })
-  }, [selected])
-  const radio = (step: number, cue?: number) => (
-    <input
-      type="radio"
-      name="lesson-outline"
-      checked={step === selected.step && cue === selected.cue}
-      onChange={() => onChange({ ...draft, selected: { step, cue } })}
-    />
-  )
-  return (
-    <div class="plan-entries" ref={list} role="radiogroup" aria-label={t.outline}>
-      <p class="quiet">{t.total({ minutes: plannedMinutes(plan) })}</p>
-      {plan.steps.map(({ minutes, cues }, step) => (
-        <div key={step}>
-          <label>
-            {radio(step)}
-            <b>{texts.step({ name: stepName(plan, step), minutes })}</b>
-          </label>
-          {cues.map((cue, index) => (
-            <label key={index}>
-              {radio(step, index)}
-              <div>
-                <InstructorText text={cueName(plan, cue)} />{' '}
-                {isResultWithoutRound(plan, { step, cue: index }) && <small class="quiet">{t.withoutRound}</small>}
-              </div>
-              {isOwnMaterial(cue) && <MaterialIcon cue={cue} />}
-            </label>
-          ))}
-        </div>
-      ))}
     </div>
   )
 }
 
-/** Marks the instructor's own slides and questions, and flags those with something that cannot be used. */
-function MaterialIcon({ cue }: { cue: TextSlide | QuestionCue }) {
-  const isTooLong = cue.kind === 'text' && cue.markdown.length > SLIDE_MARKDOWN_LENGTH_MAX
-  const unusable = useUnusable(isTooLong ? [] : textsOf(cue))
-  const isHidden = cue.kind === 'text' && !isTooLong && withoutHiddenSlides(cue).hiddenCount > 0
-  if (isTooLong || isHidden || unusable.length > 0) return <b class="plan-flag">{t.check}</b>
-  return <Icon name={cue.kind === 'text' ? 'book' : 'help'} />
+/** Returns the lesson's rounds as this class would play them, without those whose mission is still loading. */
+function scheduleInClass(session: InstructorSession, plan: LessonPlan): ScheduledRound[] {
+  const lobby = session.link.lobby.value
+  const missions = missionIdsOf(plan).flatMap(id => getMissionIfLoaded(id) ?? [])
+  if (lobby === null) return []
+  const { missionId, clusterSize } = lobby
+  return scheduleRounds(Object.fromEntries(missions.map(mission => [mission.id, mission])), plan, {
+    missionId,
+    clusterSize,
+  })
 }
 
-/** The fields of the selected step or cue. */
-function SelectedEntry({
-  draft,
-  onChange,
-  onRemove,
-  onSplit,
-}: DraftProps & { onRemove(): void; onSplit(deck: Deck): void }) {
-  const { plan } = draft
-  const { step: stepIndex, cue: cueIndex = -1 } = draft.selected
-  const step = plan.steps[stepIndex]
-  const cue = step?.cues[cueIndex]
-  const section = useRef<HTMLElement>(null)
-  const cueCount = originsOf(draft).length
-  // The author of a new slide or question can type at once.
-  useLayoutEffect(() => {
-    const field = section.current?.querySelector<HTMLInputElement | HTMLTextAreaElement>('.material .field')
-    if (field?.value === '') field.focus()
-  }, [cueCount])
-  if (step === undefined) return null
-  const heading =
-    cue === undefined ? t.step({ n: stepIndex + 1 }) : isChallengeCue(cue) ? cueName(plan, cue) : texts.cues[cue.kind]
-  const changeStep = (next: LessonStep): void => onChange(withSteps(draft, plan.steps.with(stepIndex, next)))
-  const changeCue = (next: Cue, maySplit = false): void => {
-    const deck = maySplit && next.kind === 'text' ? splitDeck(next) : null
-    if (deck === null) changeStep({ ...step, cues: step.cues.with(cueIndex, next) })
-    else onSplit(deck)
-  }
-  return (
-    <section class="plan-step" ref={section}>
-      <div class="plan-row">
-        <h3>{heading}</h3>
-        <OrderControls
-          name={cue === undefined ? heading : cueName(plan, cue)}
-          onMove={direction => onChange(moveSelected(draft, direction))}
-          onRemove={removeSelected(draft).plan.steps.length > 0 ? onRemove : null}
-        />
-      </div>
-      {cue === undefined ? (
-        <StepFields plan={plan} step={step} stepIndex={stepIndex} onChange={changeStep} />
-      ) : (
-        <CueFields key={`${stepIndex} ${cueIndex}`} cue={cue} missionId={plan.mission.missionId} onChange={changeCue} />
-      )}
-    </section>
-  )
+/** An untitled lesson of one's own opens at its round, which is the first thing to choose. */
+const firstSelectionOf = ({ ready, title }: LessonPlan): CuePosition => ({
+  step: ready === OWN_LESSON && title === undefined ? 1 : 0,
+  cue: 0,
+})
+
+const defaultTitleOf = ({ title: _typed, ...plan }: LessonPlan): string =>
+  (plan.ready === OWN_LESSON ? planName(plan) : t.ownTitle({ title: planName(plan) })).slice(0, TITLE_LENGTH_MAX)
+
+/** Returns the draft with another plan. A title that the instructor has not changed follows the plan's topic. */
+function withTopicOf(draft: LessonDraft, plan: LessonPlan): LessonDraft {
+  const hasDefaultTitle = draft.plan.title === defaultTitleOf(draft.plan)
+  return { ...draft, plan: hasDefaultTitle ? { ...plan, title: defaultTitleOf(plan) } : plan }
 }

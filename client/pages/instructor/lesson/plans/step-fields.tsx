@@ -2,8 +2,6 @@ import { useRef, useState } from 'preact/hooks'
 import type { BotSetup } from '#shared/classroom/bot-setup.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
-import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
-import { roundMinutesOf } from '#shared/classroom/round-length.ts'
 import {
   botSetupOf,
   STEP_KINDS,
@@ -20,26 +18,21 @@ import {
 } from '#shared/classroom/lesson/slides.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
-import { hasShortForm, isChallengeCue, stageOfCue } from '#shared/lesson/plans/cues.ts'
+import { hasShortForm } from '#shared/lesson/plans/cues.ts'
 import { canPrefillFrom, SHEET_IDS, sheetName } from '#shared/lesson/sheets/ids.ts'
-import { findTopic, lacksMission } from '#shared/lesson/topics.ts'
+import { lacksMission } from '#shared/lesson/topics.ts'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
-import { PositionField } from '../../../../components/position/position-field.tsx'
 import { getMissionIfLoaded } from '../../../../loader/missions.ts'
-import { texts as instructorTexts } from '#text/instructor'
 import { texts } from '#text/lesson-plans'
 import { BotSetupFields } from '../../../bots/setup-fields.tsx'
 import { builtInGuidance, conceptCardName, missionName } from '../names.ts'
 import { MomentLink } from '../moment.tsx'
 import { QuestionEditor } from '../material/question-editor.tsx'
-import { withStartPosition } from './edits.ts'
 import { Button, Checkbox, SelectField } from '../../../../components/index.ts'
 import { SlideBox } from '../../../../components/slides/slide.tsx'
 import { FittedTextSlide } from '../../../../components/slides/text-slide.tsx'
 import { PrivateNotes, MarkupField } from '../material/parts.tsx'
 import { UnusableList } from '../material/unusable.tsx'
-import { ROUND_STAGES, STAGES } from '#shared/sim/model/types.ts'
-import { texts as stageTexts } from '#text/stages'
 import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
 import { withoutHiddenSlides } from '#shared/lesson/markup/hidden-slides.ts'
 import { slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes.ts'
@@ -93,7 +86,7 @@ export function StepFields({ plan, step, stepIndex, onChange }: StepProps) {
   )
 }
 
-/** Edits one cue of a plan for the mission `missionId`. */
+/** Edits a cue that is no round. `missionId` is the mission of the round that it belongs to. */
 export function CueFields({
   cue,
   missionId,
@@ -103,7 +96,6 @@ export function CueFields({
   missionId: string
   onChange(cue: Cue, maySplit?: boolean): void
 }) {
-  const { late = 'keep', ...baseCue } = cue
   return (
     <div class="plan-row">
       {cue.kind === 'text' && <SlideFields slide={cue} onChange={onChange} />}
@@ -160,55 +152,10 @@ export function CueFields({
           onChange={part => onChange({ ...cue, part })}
         />
       )}
-      {cue.kind === 'round' && cue.isPractice !== true && (
-        <SelectField
-          label={stageTexts.label}
-          value={stageOfCue(cue)}
-          options={findTopic(missionId)?.hasChallenge || isChallengeCue(cue) ? STAGES : ROUND_STAGES}
-          nameOf={stage => stageTexts.names[stage]}
-          onChange={stage => onChange({ ...cue, stage })}
-        />
-      )}
       {cue.kind === 'sheet' && (
         <MinutesField value={cue.minutes} max={STEP_MINUTES_MAX} onChange={minutes => onChange({ ...cue, minutes })} />
       )}
-      {cue.kind === 'round' && !isChallengeCue(cue) && (
-        <>
-          <MinutesField
-            value={roundMinutesOf(cue)}
-            max={ROUND_MINUTES_MAX}
-            onChange={minutes => onChange({ ...cue, minutes: roundMinutesOf({ minutes }) })}
-          />
-          {cue.minutes > ROUND_MINUTES_MAX && (
-            <small>{t.shortenedRound({ minutes: cue.minutes, max: ROUND_MINUTES_MAX })}</small>
-          )}
-          <PositionField
-            mission={getMissionIfLoaded(missionId) ?? { setup: {} }}
-            value={cue.position}
-            labels={instructorTexts.setup.position}
-            onChange={id => onChange(withStartPosition(cue, id))}
-          />
-          <Checkbox
-            class="plan-check plan-vote"
-            label={t.practice}
-            checked={cue.isPractice === true}
-            onChange={isPractice => onChange({ ...cue, isPractice })}
-          />
-          <Checkbox
-            class="plan-check plan-vote"
-            label={t.pausedVote}
-            checked={cue.isVoted === true}
-            onChange={isVoted => onChange({ ...cue, isVoted })}
-          />
-        </>
-      )}
-      <SelectField
-        label={texts.late.when}
-        value={late}
-        options={hasShortForm(cue) ? (['keep', 'skip', 'short'] as const) : (['keep', 'skip'] as const)}
-        nameOf={lateMode => t.late[lateMode]}
-        onChange={lateMode => onChange(lateMode === 'keep' ? baseCue : { ...baseCue, late: lateMode })}
-      />
+      <LateField cue={cue} onChange={onChange} />
       {cue.kind === 'home' && !lacksMission(missionId) && (
         <HomeworkSheetsField
           missionId={missionId}
@@ -217,6 +164,21 @@ export function CueFields({
         />
       )}
     </div>
+  )
+}
+
+/** Chooses what happens to a cue if time is short. */
+export function LateField({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
+  const { late = 'keep', ...baseCue } = cue
+  return (
+    <SelectField
+      label={texts.late.when}
+      labelClass="plan-late"
+      value={late}
+      options={hasShortForm(cue) ? (['keep', 'skip', 'short'] as const) : (['keep', 'skip'] as const)}
+      nameOf={lateMode => t.late[lateMode]}
+      onChange={lateMode => onChange(lateMode === 'keep' ? baseCue : { ...baseCue, late: lateMode })}
+    />
   )
 }
 
@@ -334,7 +296,7 @@ interface MinutesFieldProps {
 }
 
 /** Number input that passes its value on unchecked. Plan validation reports any error. */
-function MinutesField({ value, max, unit = 1, onChange }: MinutesFieldProps) {
+export function MinutesField({ value, max, unit = 1, onChange }: MinutesFieldProps) {
   return (
     <InputField
       label={texts.edit.minutes}
