@@ -204,11 +204,11 @@ describe('both switches', () => {
     expect(elected).toMatchObject([{ node: 'E' }])
   })
 
-  test('violate nothing under random faults', () => {
+  test('violate nothing under random faults', async () => {
     const property = fc.property(fc.nat(), fc.integer({ min: 3, max: 7 }), (seed, nodes) => {
       const facts = playRound({ seed, nodes, durationMs: 300_000, chaos: 'random', parameters: BOTH })
       expect(facts.filter(({ kind }) => kind === 'violated')).toEqual([])
     })
-    fc.assert(property, { seed: 120, numRuns: 15 })
+    await fc.assert(property, { seed: 120, numRuns: 15 })
   })
 })
