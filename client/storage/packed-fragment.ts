@@ -1,4 +1,4 @@
-/** Reads the compressed text in the links to lessons and fault plans that version 1.1 made. */
+/** Packs bytes for a fragment, and reads the compressed lessons and fault plans in the links of version 1.1. */
 
 /** No such link has a longer fragment. */
 export const FRAGMENT_CHARS_MAX = 8_000
@@ -24,7 +24,14 @@ async function decompress(bytes: Uint8Array<ArrayBuffer>): Promise<ArrayBuffer |
   return new Blob(chunks).arrayBuffer()
 }
 
-const fromBase64Url = (text: string): Uint8Array<ArrayBuffer> =>
+export const toBase64Url = (bytes: Uint8Array): string =>
+  btoa(String.fromCharCode(...bytes))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replaceAll('=', '')
+
+/** Throws if the text is not Base64. */
+export const fromBase64Url = (text: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), char => char.charCodeAt(0))
 
 /** Decodes the part of a fragment after `prefix`, which the caller has checked. Returns null if it is invalid. */

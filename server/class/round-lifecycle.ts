@@ -280,7 +280,11 @@ export class RoundLifecycle {
     }
     const isRecipient = (connection: Connection): boolean => only === undefined || connection === only
     for (const connection of [...this.#class.connections.instructors.values()].filter(isRecipient))
-      connection.send('recordings', { ...roundInfo, recordings: all })
+      connection.send('recordings', {
+        ...roundInfo,
+        ...(playing.chaos && playing.outage && { outage: playing.outage }),
+        recordings: all,
+      })
     for (const [id, connection] of this.#class.connections.students) {
       if (!isRecipient(connection)) continue
       const own = ownSeatsOf(this.#class.record, id)

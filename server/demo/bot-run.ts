@@ -1,21 +1,19 @@
 // One run of a cluster of bots: a real `ClassSession` without students, whose store is in memory.
 
 import { hashSecret, missions, newSecret, nextTurn } from '#platform'
-import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
-import { completeBotSetup } from '#shared/classroom/bot-setup.ts'
+import { planOfChoice } from '#shared/chaos/fault-choice.ts'
+import { botMinutes, completeBotSetup, outageOf } from '#shared/classroom/bot-setup.ts'
 import type { BotSetup } from '#shared/classroom/bot-setup.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { seatCountOf } from '#shared/sim/create-world.ts'
 import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { NodeId, Seed } from '#shared/sim/model/types.ts'
 import { BOTS_CODE, BOTS_KEY } from '#shared/wire/bots.ts'
+import type { EarlierFinding } from '#shared/wire/bots.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { runCommand } from '../class/commands/run-command.ts'
@@ -35,37 +33,30 @@ const PACING_KINDS: ReadonlySet<Input['kind']> = new Set(['phase', 'speed', 'end
 /** Returns the set-up's mission, which must have been loaded. */
 export const missionOf = ({ missionId }: BotSetup): Mission => missions[missionId] ?? fail('the mission is not loaded')
 
-/** Returns a class in the briefing, whose next round is the run of `setup` with this seed. */
-export function createBotRecord(setup: BotSetup, seed: Seed, clusterName: string): ClassRecord {
+/** Returns a class in the briefing, whose next round is a run of `setup`. */
+export function createBotRecord(setup: BotSetup, clusterName: string): ClassRecord {
   const mission = missionOf(setup)
-  const { rules, believer, nodes, position } = completeBotSetup(mission, setup)
+  const { rules, believer, faults, chosen, nodes, position } = completeBotSetup(mission, setup)
+  const plan = planOfChoice(faults)
   const clusterSize = seatCountOf(mission, nodes)
   // The page joins as a co-instructor, whose key a browser does not list among its classes.
   const record = createClassRecord(mission, '', { coInstructorHash: hashSecret(BOTS_KEY), projectorHash: newSecret() })
-  const minutes = findStartPosition(mission, position)?.minutes ?? ROUND_MINUTES_DEFAULT
   return {
     ...record,
     phase: 'briefing',
     // A stage's clients are written for its plans, and miss other faults: Raft's never read at a partitioned leader.
     setup: {
       ...record.setup,
-      stage: setup.faults === 'mission' ? 'guided' : undefined,
+      stage: faults === 'mission' ? 'guided' : outageOf(setup)?.stage,
       clusterSize,
-      minutes,
+      minutes: botMinutes(mission, position),
+      chosen,
       position,
       rules,
       believer,
     },
     clusters: [{ name: clusterName, seats: Array.from({ length: clusterSize }, () => null) }],
-    ...(setup.faults === 'random' && {
-      plan: {
-        format: PLAN_FORMAT,
-        title: '',
-        missionId: mission.id,
-        seed,
-        steps: randomStepsForLap(mission, seed, nodes),
-      },
-    }),
+    ...(plan !== null && { plan }),
   }
 }
 
@@ -78,6 +69,8 @@ export interface BotRunOptions {
   repeated: readonly Input[]
   /** The latest violation among the runs whose faults this one repeats. */
   earlier: EarlierViolation | null
+  /** Under an outage, what those runs have shown instead. */
+  earlierFindings: readonly EarlierFinding[]
 }
 
 export class BotRun {
@@ -96,7 +89,7 @@ export class BotRun {
       classId: BOTS_CODE,
       ownerEpoch: 1,
       instructorSecretHash: hashSecret(newSecret()),
-      record: createBotRecord(setup, seed, clusterName),
+      record: createBotRecord(setup, clusterName),
       memory: new MemoryBudget(),
       clock,
       gracePeriodMs: 0,
@@ -130,6 +123,12 @@ export class BotRun {
     const { nodes, settings } = this.cluster.header
     const believers = nodes.filter((_, seat) => seat in settings.beliefs)
     return believers.length === 1 ? (believers[0] ?? null) : null
+  }
+
+  /** What the outage's point measures so far, or null if the run has no outage. */
+  get finding(): number | null {
+    const { facts, mission } = this.cluster
+    return outageOf(this.options.setup)?.point.measure(facts, mission) ?? null
   }
 
   async start(speed: number): Promise<void> {

@@ -1,12 +1,16 @@
-// Compares a run of bots with an earlier one that violated an invariant, so that the page can say what a change of
-// belief has changed.
+// Compares a run of bots with earlier ones, so that the page can say what a change of belief or parameter has changed:
+// by the invariant that an earlier run violated, or by the point of an outage.
 
 import { firstUnsafeOrAny } from '#shared/analysis/root-cause.ts'
+import type { BotSetup } from '#shared/classroom/bot-setup.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { RunComparison } from '#shared/wire/bots.ts'
+import type { EarlierFinding, RunComparison } from '#shared/wire/bots.ts'
 
-export interface EarlierViolation extends Pick<RunComparison, 'invariant' | 'earlierAtMs' | 'hadMisconception'> {
+export interface EarlierViolation extends Pick<
+  RunComparison,
+  'invariant' | 'earlierAtMs' | 'hadMisconception' | 'earlierChosen'
+> {
   /** The starts, changes and ends of the faults, and the messages dropped by hand, up to the violation. */
   faultFacts: readonly Fact[]
 }
@@ -19,11 +23,17 @@ const serialize = (facts: readonly Fact[]): string =>
   JSON.stringify(facts.map(({ n: _n, before: _before, because: _because, ...fact }) => fact))
 
 /** Returns a run's first violation of safety, else its first of any kind, or null if it has none. */
-export function findViolation(facts: readonly Fact[], hadMisconception: boolean): EarlierViolation | null {
+export function findViolation(facts: readonly Fact[], { rules, chosen = {} }: BotSetup): EarlierViolation | null {
   const first = firstUnsafeOrAny(facts.filter(fact => fact.kind === 'violated'))
   if (first === undefined) return null
   const { invariant, atMs } = first
-  return { invariant, earlierAtMs: atMs, hadMisconception, faultFacts: faultFactsBefore(facts, atMs + 1) }
+  return {
+    invariant,
+    earlierAtMs: atMs,
+    hadMisconception: rules !== undefined,
+    earlierChosen: chosen,
+    faultFacts: faultFactsBefore(facts, atMs + 1),
+  }
 }
 
 /** Compares the run that has these facts at `nowMs`. */
@@ -41,4 +51,10 @@ export function compareRuns(
     hasPassed: nowMs > earlier.earlierAtMs,
     violatedAtMs: violation?.atMs ?? null,
   }
+}
+
+/** Adds a run's finding. Of two runs of one version the longer counts, so that a brief visit erases nothing. */
+export function withFinding(earlier: readonly EarlierFinding[], latest: EarlierFinding): readonly EarlierFinding[] {
+  const isOutlasted = earlier.some(({ version, untilMs }) => version === latest.version && untilMs > latest.untilMs)
+  return isOutlasted ? earlier : [...earlier.filter(({ version }) => version !== latest.version), latest]
 }

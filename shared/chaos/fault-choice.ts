@@ -1,7 +1,11 @@
+import { texts } from '#text/fault-list'
 import { findOutage } from '../outages/index.ts'
 import { fail } from '../sim/model/assert.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
+import type { Seed } from '../sim/model/types.ts'
 import { PLAN_FORMAT } from './plan.ts'
 import type { FaultPlan } from './plan.ts'
+import { randomStepsForLap } from './repeat-plan.ts'
 
 /**
  * The faults of a single round, a lesson's round or a cluster of bots: the mission's plan, none but those by hand, a
@@ -16,4 +20,10 @@ export function planOfChoice(choice: FaultChoice): FaultPlan | null {
   if (choice === 'mission') return null
   if (choice === 'none') return EMPTY_PLAN
   return 'plan' in choice ? choice.plan : (findOutage(choice.outage)?.plan ?? fail(`no outage ${choice.outage}`))
+}
+
+/** Returns the random plan of a seed, within the mission's limits. */
+export function randomPlanOf(mission: MissionModel, nodes: number, seed: Seed): FaultPlan {
+  const steps = randomStepsForLap(mission, seed, nodes)
+  return { format: PLAN_FORMAT, title: texts.randomTitle({ seed }), missionId: mission.id, seed, steps }
 }

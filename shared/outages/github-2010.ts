@@ -1,6 +1,21 @@
 // A node whose messages come late is taken for dead, and loses its jobs.
 
+import type { HeartbeatTypes } from '../missions/heartbeat/state.ts'
+import type { Fact } from '../sim/model/facts.ts'
+import type { NodeId } from '../sim/model/types.ts'
 import { defineOutage } from './outage.ts'
+
+/** Counts the suspicions of nodes that were up. */
+function countWrongSuspicions(facts: readonly Fact<HeartbeatTypes>[]): number {
+  const crashed = new Set<NodeId>()
+  let count = 0
+  for (const fact of facts) {
+    if (fact.kind === 'crashed') crashed.add(fact.node)
+    if (fact.kind === 'restarted') crashed.delete(fact.node)
+    if (fact.kind === 'acted' && fact.action.kind === 'suspect' && !crashed.has(fact.action.peer)) count++
+  }
+  return count
+}
 
 export const github2010 = defineOutage({
   id: 'github-2010',
@@ -26,7 +41,8 @@ export const github2010 = defineOutage({
     },
   ],
   before: {},
-  cured: {},
+  cured: { chosen: { longTimeouts: 1 } },
+  point: { measure: countWrongSuspicions, min: 1 },
   seed: 1,
   isForClass: true,
 })

@@ -1,6 +1,6 @@
 // A leader that commits without waiting for its followers is cut off, and its successor lacks what it committed.
 
-import { defineOutage } from './outage.ts'
+import { defineOutage, violationsOf } from './outage.ts'
 
 export const github2018 = defineOutage({
   id: 'github-2018',
@@ -11,15 +11,17 @@ export const github2018 = defineOutage({
   steps: [
     {
       do: 'fault',
-      atMs: 20_000,
+      atMs: 40_000,
       when: { kind: 'leader', forMs: 5_000 },
       type: 'partition',
       params: { side: ['leaders-minority'] },
       durationMs: 43_000,
     },
   ],
+  stage: 'guided',
   before: { rules: 'commits-alone' },
   cured: {},
+  point: violationsOf('leader-completeness'),
   seed: 1,
   isForClass: true,
 })

@@ -1,11 +1,12 @@
 // A lock holder is paused after it has checked its lease, and its write arrives after its successor's.
 
-import { defineOutage } from './outage.ts'
+import { defineOutage, violationsOf } from './outage.ts'
 
 export const hbase2312 = defineOutage({
   id: 'hbase-2312',
   name: 'HBASE-2312',
-  source: 'https://issues.apache.org/jira/browse/HBASE-2312',
+  source:
+    'https://github.com/apache/hbase/blob/01c5d28763129f1beec5c513a85659a2e493c3ee/hbase-server/src/test/java/org/apache/hadoop/hbase/regionserver/wal/TestLogRollAbort.java',
   missionId: 'lease',
   nodes: 5,
   steps: [
@@ -20,6 +21,7 @@ export const hbase2312 = defineOutage({
   ],
   before: { rules: 'no-fence' },
   cured: {},
+  point: violationsOf('no-lost-update'),
   seed: 1,
   isForClass: true,
 })

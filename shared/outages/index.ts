@@ -7,7 +7,7 @@ import type { Outage } from './outage.ts'
 import { scyllaClock } from './scylla-clock.ts'
 import { twilio2013 } from './twilio-2013.ts'
 
-export type { Outage, OutageId } from './outage.ts'
+export type { Outage, OutageVersion } from './outage.ts'
 
 /** The real outages. Never remove one or change its id, because saved lessons name them. */
 export const outages: readonly Outage[] = [

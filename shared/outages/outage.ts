@@ -3,8 +3,10 @@
 import type { OutagesText } from '#text/outages'
 import { PLAN_FORMAT } from '../chaos/plan.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
+import type { Fact } from '../sim/model/facts.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
-import type { Seed, Settings } from '../sim/model/types.ts'
+import type { RoundStage, Seed, Settings, SimMs } from '../sim/model/types.ts'
 
 /** The key of an outage's sentences in the catalogue `outages`. Lessons and addresses store it. */
 export type OutageId = keyof OutagesText['stories']
@@ -15,6 +17,17 @@ type Parameters = NonNullable<Settings['chosen']>
 export interface BotBehaviour {
   rules?: string
   chosen?: Parameters
+}
+
+/** The bots of the real incident, or those with the cure. */
+export type OutageVersion = 'before' | 'cured'
+
+/** What an outage is meant to show. The page of the bots and the benchmark judge a run by it. */
+interface Point {
+  /** Returns the whole number that the outage's `finding` puts into words, from the facts of a run so far. */
+  measure(facts: readonly Fact[], mission: MissionModel): number
+  /** The smallest number that shows the point. */
+  min: number
 }
 
 export interface Outage {
@@ -30,8 +43,11 @@ export interface Outage {
   isForClass: boolean
   /** The seed of the bots' runs. */
   seed: Seed
+  /** The stage whose clients the bots serve. Default: the mission's own clients. */
+  stage?: RoundStage
   before: BotBehaviour
   cured: BotBehaviour
+  point: Point
 }
 
 interface OutageDefinition extends Omit<Outage, 'plan' | 'chosen'> {
@@ -46,3 +62,15 @@ export const defineOutage = ({ name, steps, ...outage }: OutageDefinition): Outa
   plan: { format: PLAN_FORMAT, title: name, missionId: outage.missionId, seed: null, steps },
   chosen: outage.before.chosen ?? {},
 })
+
+/** Returns the point of an outage that violates this invariant. */
+export const violationsOf = (invariant: string): Point => ({
+  measure: facts => facts.filter(fact => fact.kind === 'violated' && fact.invariant === invariant).length,
+  min: 1,
+})
+
+/** Returns the facts from the time of a step that has no condition. */
+export const factsDuring = (
+  { atMs, durationMs }: { atMs: SimMs; durationMs: number },
+  facts: readonly Fact[],
+): Fact[] => facts.filter(fact => fact.atMs >= atMs && fact.atMs < atMs + durationMs)

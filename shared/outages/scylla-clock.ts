@@ -11,8 +11,14 @@ export const scyllaClock = defineOutage({
   steps: [
     { do: 'fault', atMs: 10_000, type: 'clock-bump', params: { nodes: ['half'], byMs: -60_000 }, durationMs: 90_000 },
   ],
+  stage: 'guided',
   before: { rules: 'last-clock-wins' },
   cured: {},
+  point: {
+    measure: facts => facts.filter(fact => fact.kind === 'complained' && fact.complaint.code === 'writeMissed').length,
+    min: 1,
+  },
   seed: 1,
-  isForClass: true,
+  // No card offers to order writes by the clock.
+  isForClass: false,
 })

@@ -1,6 +1,7 @@
 // The messages between a page and the Web Worker that runs its cluster of bots.
 
 import type { BotSetup } from '../classroom/bot-setup.ts'
+import type { OutageVersion } from '../outages/index.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { JoinOptions } from './messages.ts'
 
@@ -17,12 +18,27 @@ export interface RunComparison {
   earlierAtMs: SimMs
   /** Whether the bots of the earlier run held a misconception. */
   hadMisconception: boolean
+  /** Its parameters that differed from their defaults. */
+  earlierChosen: NonNullable<BotSetup['chosen']>
   /** How the faults of the two runs compare so far, and at most up to `earlierAtMs`. `none`: neither run has any. */
   faults: 'same' | 'different' | 'none'
   /** Whether the current run has passed `earlierAtMs`. */
   hasPassed: boolean
   /** When the current run first violated the invariant, if it has. */
   violatedAtMs: SimMs | null
+}
+
+/** What an outage's point measured in an earlier run, which was replaced at `untilMs`. */
+export interface EarlierFinding {
+  version: OutageVersion
+  value: number
+  untilMs: SimMs
+}
+
+/** What an outage's point measures in the current run so far, and measured in its other versions. */
+export interface OutageFindings {
+  value: number
+  earlier: readonly EarlierFinding[]
 }
 
 /** What the instructor view's own messages do not say about the current run. */
@@ -34,7 +50,9 @@ export interface BotRunStatus {
   repeatedCount: number
   /** Whether the misconception violated none of its invariants with any of the seeds. */
   isViolationMissing: boolean
+  /** Null under an outage, which has `findings` instead. */
   comparison: RunComparison | null
+  findings: OutageFindings | null
 }
 
 export type MessageToBots =

@@ -234,6 +234,8 @@ export interface MessagesToClient extends SeatMessages {
     mission: string
     stage?: Stage
     position?: string
+    /** Only to instructors: the id of the outage whose faults the round had. */
+    outage?: string
     recordings: ({ cluster: number; name: string; id: string } & Partial<OwnSeats>)[]
   }
   /** To everyone, on joining and on change: the current question, or null. */

@@ -25,7 +25,17 @@ export const missionOption = () => new Option('--mission <id...>', 'only these m
 export const selectMissions = (ids = Object.keys(missions)): Mission[] => ids.map(id => missions[id]!)
 
 /** Missions are tuned against these benchmarks on low seeds, so their baselines use others. */
-const TUNING_BENCHMARKS = ['stories', 'consequences', 'cooperative', 'dependence', 'pace', 'solo', 'stages', 'scores']
+const TUNING_BENCHMARKS = [
+  'outages',
+  'stories',
+  'consequences',
+  'cooperative',
+  'dependence',
+  'pace',
+  'solo',
+  'stages',
+  'scores',
+]
 const UNTUNED_FIRST_SEED = 9_001
 
 /** Parses the command line of a benchmark that plays seeded rounds of each mission. */

@@ -1,12 +1,12 @@
 // The faults that are chosen for a round: their name, their steps, and the plans that result from editing them.
 
-import { planOfChoice } from '#shared/chaos/fault-choice.ts'
+import { planOfChoice, randomPlanOf } from '#shared/chaos/fault-choice.ts'
 import type { FaultChoice } from '#shared/chaos/fault-choice.ts'
 import type { Misfit, PlannedRound } from '#shared/chaos/fit-plan.ts'
 import { stepId } from '#shared/chaos/plan-runner.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { expandChosenPlan, isRandomPlan, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
+import { expandChosenPlan, isRandomPlan } from '#shared/chaos/repeat-plan.ts'
 import { dependsOnLeader } from '#shared/chaos/selectors.ts'
 import { describeFaultRefusal, faultTitle } from '#shared/describe/faults.ts'
 import { describeOutage } from '#shared/describe/outage.ts'
@@ -37,11 +37,8 @@ export function nameOfChoice(choice: FaultChoice): string {
 }
 
 /** Returns a new random plan within the mission's limits. */
-export function createRandomPlan({ mission, nodes }: PlannedRound): FaultPlan {
-  const seed = 1 + Math.floor(Math.random() * RANDOM_SEED_MAX)
-  const steps = randomStepsForLap(mission, seed, nodes)
-  return { format: PLAN_FORMAT, title: texts.randomTitle({ seed }), missionId: mission.id, seed, steps }
-}
+export const createRandomPlan = ({ mission, nodes }: PlannedRound): FaultPlan =>
+  randomPlanOf(mission, nodes, 1 + Math.floor(Math.random() * RANDOM_SEED_MAX))
 
 /**
  * Returns the steps that a choice gives the round, as the plan that an edit starts from. Only a plan that somebody has

@@ -3,9 +3,16 @@
 
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { findInvalidField } from '#shared/classroom/bot-setup.ts'
+import {
+  botSetupOfOutage,
+  DEFAULT_BOT_SETUP,
+  findInvalidField,
+  outageOf,
+  outageVersionOf,
+} from '#shared/classroom/bot-setup.ts'
 import type { BotSetup } from '#shared/classroom/bot-setup.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
+import { describeOutage } from '#shared/describe/outage.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -29,10 +36,9 @@ import { SafetyPanel } from '../instructor/round/safety-panel.tsx'
 import { NextEventButton, pauseAction, RoundTime, SpeedMenu } from '../instructor/round/time-controls.tsx'
 import { requireRound, selectedCluster, subscribeToClusters } from '../instructor/state/session.ts'
 import type { ClusterProps } from '../instructor/state/session.ts'
-import { DEFAULT_SETUP } from './address.ts'
 import { BotsConnection } from './bots-connection.ts'
-import { describeComparison } from './comparison.ts'
-import { BotSetupFields } from './setup-fields.tsx'
+import { describeRuns } from './comparison.ts'
+import { ClusterFields, FaultFields } from './setup-fields.tsx'
 import './bots.css'
 
 const ProjectedHere = lazyComponent(async () => (await import('../instructor/round/projected-here.tsx')).ProjectedHere)
@@ -94,7 +100,7 @@ type SetupChoice = Pick<BotClusterProps, 'setup' | 'onChange'>
 
 /** Says that the bots are starting, or why they cannot. */
 export function NotStarted({ setup: { missionId }, onChange, error }: SetupChoice & { error: string | null }) {
-  const reset = (): void => onChange({ ...DEFAULT_SETUP, ...(missionIds.includes(missionId) && { missionId }) })
+  const reset = (): void => onChange({ ...DEFAULT_BOT_SETUP, ...(missionIds.includes(missionId) && { missionId }) })
   return error === null ? (
     <p class="bots-wait" role="status">
       {texts.starting}
@@ -108,6 +114,7 @@ export function NotStarted({ setup: { missionId }, onChange, error }: SetupChoic
 function describeInvalidSetup(mission: Mission | null, setup: BotSetup): string | null {
   if (!missionIds.includes(setup.missionId)) return texts.invalid.mission({ value: setup.missionId })
   const field = mission && findInvalidField(mission, setup)
+  if (field === 'faults' || field === 'chosen') return texts.invalid.otherMission[field]
   return field && texts.invalid[field]({ value: String(setup[field]) })
 }
 
@@ -153,11 +160,13 @@ export function RunColumns({ setup, onChange, ...run }: SetupChoice & RunProps) 
   const fields = chosenMission === null ? { mission, setup: status.setup } : { mission: chosenMission, setup }
   return (
     <>
-      <BotSetupFields {...fields} onChange={onChange} />
-      <p class="bots-comparison" role="status">
-        {describeEarlierRun(run)}
-      </p>
+      <ClusterFields {...fields} onChange={onChange} />
+      <div class="bots-comparison">
+        <p role="status">{describeRuns(mission, status)}</p>
+        <CureButton {...fields} onChange={onChange} />
+      </div>
       <div class={isViewingNode ? 'frame-columns instructor-view is-node-view' : 'frame-columns instructor-view'}>
+        {!isViewingNode && <FaultFields {...fields} onChange={onChange} />}
         <CentreColumn
           {...columnProps}
           botLabels={{ status: <RunStatus {...run} />, markOf: node => describeMarks(run, node) || null }}
@@ -171,15 +180,33 @@ export function RunColumns({ setup, onChange, ...run }: SetupChoice & RunProps) 
   )
 }
 
-/** Compares the run with an earlier one that violated an invariant. Returns an empty string if there is none. */
-function describeEarlierRun({ session, status: { comparison } }: RunProps): string {
-  return comparison === null ? '' : describeComparison(requireRound(session).mission, comparison)
+/** Plays an outage cured, or as it happened. It stays one button, so that it keeps the focus. */
+function CureButton({ mission, setup, onChange }: SetupChoice & { mission: Mission }) {
+  const outage = outageOf(setup)
+  if (outage === undefined) return null
+  const next = outageVersionOf(mission, setup) === 'before' ? 'cured' : 'before'
+  return (
+    <Button onClick={() => onChange(botSetupOfOutage(outage, next))}>
+      {texts.playOutage({ version: next, cure: describeOutage(outage.id).cure })}
+    </Button>
+  )
 }
 
 /** Says whether a node has a secret role, or is the only one with the misconception. */
 function describeMarks({ cluster, status }: RunProps, node: NodeId): string {
   const role = cluster.secretRoles[node]
   return [role && texts.secretRole({ role }), node === status.soleBeliever && texts.believer].filter(Boolean).join(', ')
+}
+
+/** Names the outage, or else the mission and the belief. */
+function describeSetup({ id, protocol }: Mission, { setup, soleBeliever }: BotRunStatus): string {
+  const outage = outageOf(setup)
+  if (outage !== undefined) return texts.caption.outage(describeOutage(outage.id))
+  const statement = protocol.misconceptions[setup.rules ?? '']?.statement
+  const mission = topicHeading(id).name
+  return statement === undefined
+    ? texts.caption.correct({ mission })
+    : texts.caption.misconception({ mission, statement, believer: soleBeliever ?? 'all' })
 }
 
 interface BotProjectionProps extends RunProps, Pick<ProjectionSource, 'onUnanswered'> {
@@ -191,19 +218,13 @@ interface BotProjectionProps extends RunProps, Pick<ProjectionSource, 'onUnanswe
 export function BotProjection({ classCode, onUnanswered, ...run }: BotProjectionProps) {
   const { session, cluster, status } = run
   subscribeToClusters(session)
-  const { id, protocol } = requireRound(session).mission
-  const statement = protocol.misconceptions[status.setup.rules ?? '']?.statement
-  const mission = topicHeading(id).name
-  const belief =
-    statement === undefined
-      ? texts.caption.correct({ mission })
-      : texts.caption.misconception({ mission, statement, believer: status.soleBeliever ?? 'all' })
+  const { mission } = requireRound(session)
   useProjectionSource({
     session,
     caption: {
       classCode,
       isClassRound: false,
-      title: `${belief} ${describeEarlierRun(run)}`.trimEnd(),
+      title: `${describeSetup(mission, status)} ${describeRuns(mission, status)}`.trimEnd(),
       notes: Object.fromEntries(cluster.nodes.map(node => [node, describeMarks(run, node)])),
     },
     onUnanswered,
@@ -241,6 +262,12 @@ export function chooseHint({ session, lobby, cluster, status }: RunProps): strin
   const { faults } = cluster.observer
   const isByHand = status.setup.faults === 'none'
   const awaitsFault = isByHand && faults.length === 0
+  const outage = outageOf(status.setup)
+  if (outage !== undefined) {
+    const isShown = (status.findings?.value ?? 0) >= outage.point.min
+    if (isShown && outageVersionOf(mission, status.setup) === 'before') return hints.cureOutage
+    return lobby.phase === 'round' ? hints.watchOutage({ isSlow: lobby.speed <= 1 }) : hints.over
+  }
   if (misconception !== undefined && cluster.observer.violations.length > 0) return hints.cure
   if (status.repeatedCount > 0) return hints.repeating({ count: status.repeatedCount })
   if (metric !== undefined) return hints.objective({ metric: metric.title })

@@ -1,17 +1,24 @@
+import type { FaultChoice } from '#shared/chaos/fault-choice.ts'
 import {
   believerChoices,
-  BOT_FAULTS,
+  botMinutes,
+  botSetupOfOutage,
+  outageOf,
   botNodeCounts,
   completeBotSetup,
   findInvalidField,
   withBelief,
 } from '#shared/classroom/bot-setup.ts'
 import type { BotSetup } from '#shared/classroom/bot-setup.ts'
+import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/bots'
+import { FaultsField } from '../../components/faults/faults-field.tsx'
 import { SelectField } from '../../components/forms.tsx'
+import { ParameterFields } from '../../components/parameter-fields.tsx'
 import { PositionField } from '../../components/position/position-field.tsx'
 import './bots.css'
 
@@ -24,18 +31,31 @@ interface BotSetupFieldsProps {
   onChange(setup: BotSetup): void
 }
 
-/** The lists that choose a set-up. Every choice gives a valid one. */
-export function BotSetupFields({ mission, setup, onChange }: BotSetupFieldsProps) {
+/** All the fields of a set-up, one below the other. Every choice gives a valid one. */
+export const BotSetupFields = (props: BotSetupFieldsProps) => (
+  <>
+    <ClusterFields {...props} />
+    <FaultFields {...props} />
+  </>
+)
+
+/** Resets the parameters and the believer, if a change of size has left no room for them. */
+function mend(mission: Mission, setup: BotSetup): BotSetup {
+  const field = findInvalidField(mission, setup)
+  return field === 'chosen' || field === 'believer' ? mend(mission, { ...setup, [field]: undefined }) : setup
+}
+
+/** The lists of the mission, the belief and the cluster. */
+export function ClusterFields({ mission, setup, onChange }: BotSetupFieldsProps) {
   const { misconceptions } = mission.protocol
-  const { rules = null, believer, faults, nodes, position } = completeBotSetup(mission, setup)
+  const { rules = null, believer, nodes, position } = completeBotSetup(mission, setup)
   const describeBelief = (id: string | null): string => {
     const statement = misconceptions[id ?? '']?.statement
     return statement === undefined ? texts.correctRules : texts.misconception({ statement })
   }
   const needsPosition = misconceptions[rules ?? '']?.position !== undefined
   const canChooseBeliever = misconceptions[rules ?? '']?.heldBy === 'one'
-  const change = (next: BotSetup): void =>
-    onChange(findInvalidField(mission, next) === 'believer' ? { ...next, believer: undefined } : next)
+  const change = (next: BotSetup): void => onChange(mend(mission, next))
   return (
     <div class="bots-fields">
       <SelectField
@@ -43,7 +63,9 @@ export function BotSetupFields({ mission, setup, onChange }: BotSetupFieldsProps
         value={setup.missionId}
         options={missionIds}
         nameOf={id => topicHeading(id).name}
-        onChange={missionId => onChange({ missionId, faults })}
+        onChange={missionId =>
+          onChange({ missionId, faults: outageOf(setup) === undefined ? setup.faults : 'mission' })
+        }
       />
       <SelectField
         label={canChooseBeliever && believer !== 'all' ? texts.soleBelief : texts.belief}
@@ -63,13 +85,6 @@ export function BotSetupFields({ mission, setup, onChange }: BotSetupFieldsProps
         />
       )}
       <SelectField
-        label={texts.faults}
-        value={typeof faults === 'string' ? faults : 'mission'}
-        options={BOT_FAULTS}
-        nameOf={source => texts.faultSources[source]}
-        onChange={source => onChange({ ...setup, faults: source })}
-      />
-      <SelectField
         label={texts.nodes}
         value={nodes}
         options={botNodeCounts(mission, position)}
@@ -85,6 +100,39 @@ export function BotSetupFields({ mission, setup, onChange }: BotSetupFieldsProps
           onChange={id => change({ ...setup, position: id, nodes: undefined })}
         />
       )}
+    </div>
+  )
+}
+
+/** The faults, with an outage's story, and the cluster's parameters. */
+export function FaultFields({ mission, setup, onChange }: BotSetupFieldsProps) {
+  const { faults, chosen = {}, believer, nodes, position } = completeBotSetup(mission, setup)
+  const durationMs = minutesToSimulatedMs(mission, 'L2', botMinutes(mission, position))
+  const chooseFaults = (choice: FaultChoice): void => {
+    const next = { ...setup, faults: choice }
+    const outage = outageOf(next)
+    if (outage !== undefined) onChange(botSetupOfOutage(outage))
+    // An edited outage is a plan, under which only one bot would hold the belief by default.
+    else onChange(outageOf(setup) === undefined ? next : { ...next, believer })
+  }
+  return (
+    <div class="bots-faults">
+      <FaultsField
+        mission={mission}
+        nodes={nodes}
+        position={position}
+        durationMs={durationMs}
+        missionSteps={stepsOfClassRound(mission, { stage: 'guided', position }, 1, durationMs)}
+        audience="bots"
+        value={faults}
+        onChange={chooseFaults}
+      />
+      <ParameterFields
+        mission={mission}
+        nodes={nodes}
+        chosen={chosen}
+        onChange={values => onChange({ ...setup, chosen: values })}
+      />
     </div>
   )
 }

@@ -11,7 +11,7 @@ import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
+import { DEFAULT_FAULT_LIMITS, lastsUpTo, switchParameter } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, couldDelayCause, exposedBy, involvedFacts, subjectOf } from './blame.ts'
@@ -47,7 +47,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
   defineMission<HeartbeatTypes, Mistake>(t, kit, {
     id: 'heartbeat',
     version: 12,
-    setup: { timings },
+    setup: { timings, parameters: { longTimeouts: switchParameter(t.longTimeouts) } },
     protocol,
     workload,
     stages,

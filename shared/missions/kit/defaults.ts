@@ -1,6 +1,7 @@
 // The speed, cluster sizes, latency and fault limits that most missions use.
 
 import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
+import type { ClusterParameter } from '../../sim/model/mission.ts'
 import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
 import type { LatencyDistribution, Level } from '../../sim/model/types.ts'
 
@@ -11,6 +12,15 @@ import type { LatencyDistribution, Level } from '../../sim/model/types.ts'
 export const defaultSpeed = (level: Level): number => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1)
 
 export const DEFAULT_CLUSTER_SIZES = { min: 3, defaultCount: 5, max: 7 }
+
+/** Returns a cluster parameter that is off (0) by default, or on (1). */
+export const switchParameter = ({ label, hint }: { label: string; hint: string }): ClusterParameter => ({
+  label,
+  switchHint: hint,
+  min: 0,
+  max: () => 1,
+  defaultValue: () => 0,
+})
 
 /** Messages take seconds, so that a person can follow them. */
 export const DEFAULT_LATENCY: LatencyDistribution = {

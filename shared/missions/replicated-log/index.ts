@@ -4,8 +4,8 @@ import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/replicated-log'
 import type { ReplicatedLogText } from '#text/missions/replicated-log'
-import type { ClusterParameter, Mission } from '../../sim/model/mission.ts'
-import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { FAULT_LIMITS_WITH_CLOCKS, switchParameter } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, involvedFacts } from './blame.ts'
@@ -24,14 +24,6 @@ import { stages } from './stages.ts'
 import { giveHeadStart, timings } from './state.ts'
 import type { ReplicatedLogTypes } from './state.ts'
 import { workload } from './workload.ts'
-
-const switchParameter = ({ label, hint }: { label: string; hint: string }): ClusterParameter => ({
-  label,
-  switchHint: hint,
-  min: 0,
-  max: () => 1,
-  defaultValue: () => 0,
-})
 
 export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<ReplicatedLogTypes> =>
   defineMission<ReplicatedLogTypes, Mistake>(t, kit, {

@@ -4,10 +4,12 @@ import { invariantName } from '#shared/describe/invariant-name.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { missions } from '#shared/missions/index.ts'
 import { texts } from '#text/bots'
+import { texts as listTexts } from '#text/fault-list'
 import { texts as viewTexts } from '#text/instructor-view'
 import { isMissing } from '../../helpers/needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, PHONE_VIEWPORT, setUpApp, SHORT_VIEWPORT } from '../browser.ts'
+import { chooseFaults } from '../instructor/steps.ts'
 import { tabTo } from '../puzzles/steps.ts'
 import { hurryBots, list, openReplayWith, quickFault, waitForBots } from './steps.ts'
 
@@ -19,12 +21,12 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 describe.skipIf(isMissing('chromium'))('a cluster of bots', () => {
   const app = setUpApp('bots')
 
-  test('gives a stale read in five presses, and none with the correct rules', { timeout: 300_000 }, async () => {
+  test('gives a stale read in six presses, and none with the correct rules', { timeout: 300_000 }, async () => {
     const invariant = invariantName(missions['replicated-log']!, 'linearizable')
     const page = await app.visit('/')
     await page.getByRole('link', { name: texts.title }).click()
     await list(page, texts.belief).selectOption('reads-alone')
-    await list(page, texts.faults).selectOption('none')
+    await chooseFaults(page, listTexts.sources.none.name)
     await page.getByText(texts.hints.awaitLeader).waitFor()
     // The speed only shortens the wait.
     await button(page, /^Speed/).click()

@@ -84,6 +84,19 @@ describe('the list of faults of a single round', { tags: 'slow' }, () => {
     await other.find('.faults-field .outage-note')
   })
 
+  test("tells only the instructor an outage's story in the debrief, with the way to its cure", async () => {
+    const { instructor, students, command, endRound, openView } = await openClass(site, 5)
+    await command({ kind: 'outage', id: 'github-2018' })
+    await command({ kind: 'brief' })
+    await command({ kind: 'start', chaos: true })
+    await advanceToSimTime(site, instructor, 6_000)
+    await endRound()
+    const view = await openView()
+    await view.find('.notes > div > .outage-note', describeOutage('github-2018').story)
+    await view.find('.notes a[href$="/bots#outage=github-2018"]')
+    expect(students[0]!.all('recordings').at(-1)).not.toHaveProperty('outage')
+  })
+
   test("disables a saved lesson's round that needs other nodes, with the reason", async () => {
     const { view, code, secret } = await openLobby(3)
     const faults = { plan: makePlan([partitionStep(0, { params: { side: ['E'] } })]) }

@@ -1,6 +1,8 @@
 // What needs a real pointer, real focus or a canvas is in test/e2e/bots.
 import { describe, expect, test } from 'vitest'
+import { describeOutage } from '#shared/describe/outage.ts'
 import { texts } from '#text/bots'
+import { texts as listTexts } from '#text/fault-list'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 
@@ -9,20 +11,56 @@ async function readChoices(tab: Tab): Promise<string[]> {
   return tab.all<HTMLSelectElement>('.bots-fields select').map(({ value }) => value)
 }
 
+async function chooseFaults(tab: Tab, name: string): Promise<void> {
+  await tab.click('button', new RegExp(`^${listTexts.label}`))
+  await tab.click('button', new RegExp(`^${name}`), '.fault-sources')
+}
+
 describe('the page of a cluster of bots', () => {
   const site = setUpSite()
 
   test("opens a topic's mission from the course", async () => {
     const tab = await site.visit('/course#lease')
     await tab.click('link', texts.title)
-    expect(await readChoices(tab)).toEqual(['lease', '', 'mission', '5'])
+    expect(await readChoices(tab)).toEqual(['lease', '', '5'])
   })
 
   test('holds its set-up in its address', async () => {
     const tab = await site.visit('/bots#mission=election')
     await tab.select(texts.nodes, '3')
-    await tab.select(texts.faults, texts.faultSources.none, '.bots-fields')
-    expect(await readChoices(await site.visit(tab.url.href))).toEqual(['election', '', 'none', '3'])
+    await chooseFaults(tab, listTexts.sources.none.name)
+    const other = await site.visit(tab.url.href)
+    expect(await readChoices(other)).toEqual(['election', '', '3'])
+    await other.find('.faults-choice', listTexts.sources.none.name)
+  })
+
+  test('holds an edited plan and the parameters in its address', async () => {
+    const tab = await site.visit('/bots#mission=replicated-log&outage=cloudflare-2020&chosen=preVote.1')
+    await tab.click('button', listTexts.add)
+    await tab.click('button', listTexts.timing.add, '.fault-step')
+    await tab.find('.faults-choice', listTexts.ownTitle)
+    const other = await site.visit(tab.url.href)
+    await other.find('.faults-field summary', listTexts.summary({ count: 2, late: 0 }))
+    expect(other.all<HTMLInputElement>('.parameter-switch input').map(({ checked }) => checked)).toEqual([true, false])
+  })
+
+  test('opens an address with the random plan of an earlier version', async () => {
+    const tab = await site.visit('/bots#mission=election&faults=random')
+    await tab.find('.faults-choice', listTexts.randomTitle({ seed: 1 }))
+  })
+
+  test('plays an outage as it happened, cured with one press, and back with another', async () => {
+    const { title, story, cure } = describeOutage('cloudflare-2020')
+    const tab = await site.visit('/bots#mission=election')
+    await chooseFaults(tab, title)
+    await tab.find('.outage-note', story)
+    await tab.advance(80_000, 500)
+    await tab.find('.bots-comparison', 'Without the cure, so far: a leader was deposed once.')
+    await tab.click('button', texts.playOutage({ version: 'cured', cure }))
+    await tab.advance(80_000, 500)
+    await tab.find('.bots-comparison', /up to 1:\d\d: a leader was deposed once. With PreVote, so far: no leader was/)
+    await tab.click('button', texts.playOutage({ version: 'before', cure }))
+    await tab.find('.bots-comparison', /^With PreVote, up to 1:\d\d: no leader was deposed. Without the cure/)
   })
 
   test("keeps a misconception's start position for the correct rules", async () => {
@@ -37,6 +75,12 @@ describe('the page of a cluster of bots', () => {
     ['rules=commits-alone&nodes=3&believer=E', texts.invalid.believer({ value: 'E' })],
     ['rules=reads-alone&believer=A', texts.invalid.believer({ value: 'A' })],
     ['faults=all', texts.invalid.faults({ value: 'all' })],
+    ['outage=y2k', texts.invalid.faults({ value: 'y2k' })],
+    ['mission=paxos&outage=github-2018', texts.invalid.otherMission.faults],
+    ['plan=e30', texts.invalid.plan],
+    ['plan=!', texts.invalid.plan],
+    ['chosen=all', texts.invalid.chosen({ value: 'all' })],
+    ['chosen=preVote.2', texts.invalid.otherMission.chosen],
     ['nodes=many', texts.invalid.nodes({ value: 'many' })],
     ['nodes=40', texts.invalid.nodes({ value: '40' })],
     ['position=figure-8&nodes=3', texts.invalid.nodes({ value: '3' })],
@@ -62,7 +106,7 @@ describe('the page of a cluster of bots', () => {
     expect(tab.url.hash).toContain('believer=E')
     await tab.select(texts.nodes, '3')
     await tab.find('.bots-belief', texts.belief)
-    expect(await readChoices(tab)).toEqual(['replicated-log', 'commits-alone', 'all', 'none', '3', ''])
+    expect(await readChoices(tab)).toEqual(['replicated-log', 'commits-alone', 'all', '3', ''])
   })
 
   test('says that the faults have ended without harm', async () => {

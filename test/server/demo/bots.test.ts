@@ -4,9 +4,10 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { runCommand } from '#server/class/commands/run-command.ts'
 import { BotHost } from '#server/demo/bot-host.ts'
 import { TICK_MS } from '#server/demo/clock.ts'
-import { botNodeCounts } from '#shared/classroom/bot-setup.ts'
+import { botNodeCounts, botSetupOfOutage } from '#shared/classroom/bot-setup.ts'
 import type { BotSetup } from '#shared/classroom/bot-setup.ts'
 import { missions } from '#shared/missions/index.ts'
+import { findOutage } from '#shared/outages/index.ts'
 import { isVerified, parseRecording, replay } from '#shared/recording/replay.ts'
 import type { BotRunStatus } from '#shared/wire/bots.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
@@ -208,6 +209,17 @@ describe('a change of belief', () => {
     expect([bots.status().repeatedCount, bots.host.run.speed]).toEqual([1, SPEED])
   })
 
+  test('is like a change of parameter, also under a misconception', async () => {
+    const setup: BotSetup = { missionId: 'replicated-log', faults: 'mission', rules: 'takes-all' }
+    const bots = await startBots(setup)
+    await bots.runTo(70_000)
+    const faults = bots.faults()
+    await bots.start({ ...setup, chosen: { preVote: 1 } })
+    await bots.runTo(70_000)
+    expect([bots.faults(), bots.host.run.cluster.header.settings.chosen]).toEqual([faults, { preVote: 1 }])
+    expect(bots.status().repeatedCount).toBeGreaterThan(0)
+  })
+
   test('keeps the speed', async () => {
     const bots = await startBots(RAFT)
     await bots.start({ ...RAFT, rules: 'reads-alone' })
@@ -234,7 +246,7 @@ describe('the comparison with an earlier run', () => {
     await bots.press(partition(['leaders-minority']))
     await bots.runTo(150_000)
     const { invariant, atMs } = bots.host.run.cluster.facts.find(fact => fact.kind === 'violated')!
-    return { bots, atMs, earlier: { invariant, earlierAtMs: atMs, hadMisconception: true } }
+    return { bots, atMs, earlier: { invariant, earlierAtMs: atMs, hadMisconception: true, earlierChosen: {} } }
   }
 
   test('waits for the time of the violation, and then reports the cure', async () => {
@@ -302,6 +314,43 @@ describe('the comparison with an earlier run', () => {
     await bots.start(RAFT)
     await bots.runTo(5_000)
     expect(bots.status().comparison).toBeNull()
+  })
+})
+
+describe('an outage', () => {
+  const outage = findOutage('cloudflare-2020')!
+
+  async function playBefore() {
+    const bots = await startBots(botSetupOfOutage(outage))
+    await bots.runTo(110_000)
+    return bots
+  }
+
+  test('is cured on the same seed, with a fault that is aimed afresh', async () => {
+    const bots = await playBefore()
+    await bots.start(botSetupOfOutage(outage, 'cured'))
+    await bots.runTo(110_000)
+    expect([bots.host.run.options.seed, bots.status().repeatedCount]).toEqual([outage.seed, 0])
+    expect(bots.faults()[0]).toMatchObject({ type: 'link' })
+    expect(bots.status().findings).toMatchObject({ value: 0, earlier: [{ version: 'before', value: 1 }] })
+  })
+
+  test('keeps what a long run found through a brief one', async () => {
+    const bots = await playBefore()
+    for (const version of ['cured', 'before', 'cured'] as const) await bots.start(botSetupOfOutage(outage, version))
+    expect(bots.status().findings?.earlier).toContainEqual(expect.objectContaining({ version: 'before', value: 1 }))
+  })
+
+  test('repeats the faults that the user has added', async () => {
+    const bots = await startBots(botSetupOfOutage(outage))
+    await bots.press(crash('C'))
+    await bots.start(botSetupOfOutage(outage, 'cured'))
+    expect(bots.status().repeatedCount).toBe(1)
+  })
+
+  test('leaves the bots without faults if its plan is moved to where it does not fit', async () => {
+    const bots = await startBots({ missionId: 'paxos', faults: { plan: findOutage('twilio-2013')!.plan } })
+    expect(bots.status().setup.faults).toBe('none')
   })
 })
 

@@ -81,6 +81,8 @@ export function ReadAloud({ lobby, played, challenge }: ProjectedProps & { chall
   )
 }
 
+const LazyOutageNotes = lazyComponent(async () => (await import('./outage-notes.tsx')).OutageNotes)
+
 /** The contents of the panel right of the preview. */
 export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challenge' | 'skip'>) {
   const { session, lobby, played, challenge, skip } = props
@@ -96,6 +98,8 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
   const cue = running && cueAt(running.plan, running.at)
   const isAnswerDue = currentResultPart(lobby) === 'answer' && running !== null && hasPausedVote(running)
   const pausedVote = isAnswerDue && played && pausedVoteOf(played.mission)
+  // A round's story and its vote need the panel in between.
+  const isOutageDue = ['chart', 'answer'].includes(currentResultPart(lobby) ?? '')
   const skipButton = skip !== null && <LinkButton onClick={skip.run}>{skip.label}</LinkButton>
   return (
     <>
@@ -108,6 +112,7 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
       <MomentNote session={session} />
       {question !== null && <QuestionNotes question={question} />}
       {slideKind === 'text' && cue?.kind === 'text' && <PrivateNotes sources={textsOf(cue)} />}
+      {played?.outage !== undefined && isOutageDue && <LazyOutageNotes id={played.outage} />}
       {played?.previewed && <StoryAccount session={session} lobby={lobby} story={played.previewed} played={played} />}
       {isStory && (
         <div class="story-notes">

@@ -15,6 +15,8 @@ export interface PlayedRound {
   mission: Mission
   stage: Stage | undefined
   position: StartPosition | undefined
+  /** The id of the outage whose faults the round had. */
+  outage: string | undefined
   /** Recording ids, in cluster order. */
   ids: readonly string[]
   /** Whether the chosen story is still being loaded. */
@@ -54,5 +56,16 @@ export function usePlayedRound({ session, lobby }: SessionProps): PlayedRound | 
   const [frame, nextFrame] = slide?.part === 'story' ? frames.slice(frameIndexOf(slide, frames.length)) : []
   const sequel = nextFrame?.step === 0 ? nextFrame.story : undefined
   const previewed = slide?.part === 'chart' ? discussion?.story : sequel
-  return { mission, stage: saved.stage, position, ids, isPending, discussion, frame, nextFrame, previewed }
+  return {
+    mission,
+    stage: saved.stage,
+    position,
+    outage: saved.outage,
+    ids,
+    isPending,
+    discussion,
+    frame,
+    nextFrame,
+    previewed,
+  }
 }

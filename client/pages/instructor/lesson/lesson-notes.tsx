@@ -3,6 +3,7 @@
 
 import { render } from 'preact'
 import type { QuestionCue, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { describeOutage } from '#shared/describe/outage.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import { findPuzzle } from '#shared/puzzles/registry.ts'
 import { missionIdOfRound, missionIdsOf } from '#shared/lesson/plans/rounds.ts'
@@ -30,6 +31,7 @@ import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
 import { nameOfChoice } from '../../../model/faults/chosen-faults.ts'
 import { voteKeysOf } from '../../../model/vote-keys.ts'
 import { hasMarkup } from '../../../components/slides/instructor-text.tsx'
+import { OutageNote } from '../../../components/outage/outage-note.tsx'
 import { TableHead } from '../../../components/index.ts'
 import './notes/lesson-notes.css'
 
@@ -70,6 +72,12 @@ function LessonNotes({ plan }: { plan: LessonPlan }) {
       {missionIds.map(id => (
         <PausedVote key={id} plan={plan} missionId={id} />
       ))}
+      {outageIdsOf(plan).map(id => (
+        <div key={id}>
+          <b>{describeOutage(id).title}</b>
+          <OutageNote id={id} />
+        </div>
+      ))}
       {lateChanges !== '' && (
         <p>
           <b>{texts.late.when}:</b> {lateChanges}.
@@ -81,6 +89,16 @@ function LessonNotes({ plan }: { plan: LessonPlan }) {
       ))}
     </>
   )
+}
+
+/** Returns the outages that a lesson's rounds and bots play. */
+function outageIdsOf({ steps }: LessonPlan): string[] {
+  const choices = steps
+    .flatMap(({ cues }) => cues)
+    .map(cue => (cue.kind === 'round' ? cue.faults : cue.kind === 'demo' ? cue.bots?.faults : undefined))
+  return [
+    ...new Set(choices.flatMap(choice => (typeof choice === 'object' && 'outage' in choice ? choice.outage : []))),
+  ]
 }
 
 /** The question and answer of a mission's vote, if one of its rounds pauses for that. */

@@ -1,5 +1,6 @@
 // Immutable edits to the draft of a lesson. Each returns the new draft, in which the affected entry is selected.
 
+import { DEFAULT_BOT_SETUP } from '#shared/classroom/bot-setup.ts'
 import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import { CUES_MAX, SHEET_MINUTES_DEFAULT, STEP_MINUTES_MAX } from '#shared/classroom/lesson/plan.ts'
 import type { Cue, CueOrigins, LessonPlan, LessonStep } from '#shared/classroom/lesson/plan.ts'
@@ -13,7 +14,6 @@ import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import { scanMarkup } from '#shared/lesson/markup/syntax.ts'
 import { clamp } from '#shared/util/arithmetic.ts'
 import type { DraftCue, LessonDraft } from '../../../../storage/lesson-drafts.ts'
-import { DEFAULT_SETUP } from '../../../bots/address.ts'
 import { EMPTY_QUESTION, withoutEmptyOptions } from '../material/parts.tsx'
 
 const PUZZLE_DEFAULT = 'stale-read'
@@ -233,7 +233,7 @@ export function newCue(kind: Cue['kind'], missionId = ''): Cue {
     case 'puzzle':
       return { kind, puzzle: findTopic(missionId)?.lessonPuzzle ?? PUZZLE_DEFAULT }
     case 'demo':
-      return lacksMission(missionId) ? { kind, bots: DEFAULT_SETUP } : { kind }
+      return lacksMission(missionId) ? { kind, bots: DEFAULT_BOT_SETUP } : { kind }
     case 'round':
       return {
         kind,
