@@ -4,6 +4,7 @@
 import { useId, useRef, useState } from 'preact/hooks'
 import type { FaultChoice } from '#shared/chaos/fault-choice.ts'
 import { withoutStep } from '#shared/chaos/plan-steps.ts'
+import { fitTitle } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { describeStep } from '#shared/describe/plan-steps.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -49,9 +50,12 @@ export function FaultsField(props: FaultsFieldProps) {
   }
   return (
     <div class="faults-field" role="group" aria-labelledby={`${id}-label`}>
-      <span id={`${id}-label`} class="faults-label">
-        {texts.label}
-      </span>
+      <div class="faults-head">
+        <span id={`${id}-label`}>{texts.label}</span>
+        <Button kind="quiet" icon="plus" opensDialog onClick={() => setDialog('add')}>
+          {texts.add}
+        </Button>
+      </div>
       <button
         type="button"
         id={id}
@@ -73,14 +77,13 @@ export function FaultsField(props: FaultsFieldProps) {
           <summary>{summaryOf(plan, props)}</summary>
           <StepList {...props} plan={plan} onEdit={setDialog} onRemove={remove} />
           {value === 'mission' && props.missionSteps.some(step => step.jitterMs) && <small>{texts.jitter}</small>}
-          <LinkButton onClick={() => void savePlan(isOwnPlan ? value.plan : { ...plan, title: nameOfChoice(value) })}>
+          <LinkButton
+            onClick={() => void savePlan(isOwnPlan ? value.plan : { ...plan, title: fitTitle(nameOfChoice(value)) })}
+          >
             {texts.save}
           </LinkButton>
         </details>
       )}
-      <Button kind="quiet" icon="plus" opensDialog onClick={() => setDialog('add')}>
-        {texts.add}
-      </Button>
       {dialog === 'sources' && <SourcesDialog {...props} onClose={close} />}
       {dialog !== null && dialog !== 'sources' && (
         <StepDialog {...props} plan={plan} index={dialog === 'add' ? null : dialog} onEdit={edit} onClose={close} />
@@ -125,7 +128,8 @@ function StepList({ plan, mission, durationMs, onEdit, onRemove }: StepListProps
     <ol class="faults-steps">
       {inOrder.map(([index, step]) => {
         const time = formatClock(step.atMs, 'm:ss')
-        const sentence = describeStep(step, plan.steps, mission)
+        const effect = describeStep(step, plan.steps, mission)
+        const sentence = step.do === 'halt' ? effect : texts.lasting({ effect, ms: step.durationMs ?? 0 })
         return (
           <li key={index}>
             {step.do === 'fault' ? (

@@ -65,6 +65,18 @@ function Sources(props: SourcesProps) {
         <Entry {...texts.sources.none} {...entryOf('none')} />
         <Entry {...texts.sources.random} onChoose={() => choose({ plan: createRandomPlan(props) })} />
       </ul>
+      <Group title={texts.groups.outages}>
+        {outages
+          .filter(({ isForClass }) => isForClass || audience === 'bots')
+          .map(({ id, missionId }) => (
+            <Entry
+              key={id}
+              name={describeOutage(id).title}
+              note={texts.outageIn({ mission: topicHeading(missionId).name, isOther: missionId !== mission.id })}
+              {...entryOf({ outage: id })}
+            />
+          ))}
+      </Group>
       <Group title={texts.groups.rounds}>
         {stored?.rounds.map(round => (
           <RoundEntry key={round.played.clusters[0]?.id} round={round} onLoad={tryPlan} />
@@ -86,18 +98,6 @@ function Sources(props: SourcesProps) {
           {texts.incomplete}
         </p>
       )}
-      <Group title={texts.groups.outages}>
-        {outages
-          .filter(({ isForClass }) => isForClass || audience === 'bots')
-          .map(({ id, missionId }) => (
-            <Entry
-              key={id}
-              name={describeOutage(id).title}
-              note={texts.outageIn({ mission: topicHeading(missionId).name, isOther: missionId !== mission.id })}
-              {...entryOf({ outage: id })}
-            />
-          ))}
-      </Group>
       <FilePicker
         label={texts.fromFile}
         kind="button button-plain"

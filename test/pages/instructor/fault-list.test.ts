@@ -115,6 +115,7 @@ describe('the list of faults of a single round', { tags: 'slow' }, () => {
     await advanceToSimTime(site, instructor, 6_000)
     await endRound()
     const view = await openView()
+    await view.user.click(await view.find('.next-round > summary'))
     await choose(view, 'Round 1')
     await expect.poll(() => instructor.all('plan').at(-1)?.plan?.steps).toMatchObject([{ type: 'crash' }])
   })

@@ -172,10 +172,13 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
       {slideKind === 'sheet' && <Note title={texts.afterwards} text={texts.grades} />}
       {lobby.phase === 'briefing' && slideKind === undefined && <BriefingNotes session={session} lobby={lobby} />}
       {lobby.phase === 'debrief' && running === null && question === null && (
-        <section class="next-round" aria-label={texts.nextRound}>
-          <h2>{texts.nextRound}</h2>
+        <details
+          class="next-round"
+          onToggle={({ currentTarget }) => currentTarget.open && currentTarget.scrollIntoView({ block: 'nearest' })}
+        >
+          <summary>{texts.nextRound}</summary>
           <SingleRoundFields session={session} lobby={lobby} />
-        </section>
+        </details>
       )}
     </>
   )
@@ -183,11 +186,11 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
 
 function SingleRoundFields(props: SessionProps) {
   return (
-    <>
+    <div class="single-round">
       <MissionField current={props.lobby.missionId} onChoose={missionId => selectMission(props, missionId)} />
       <RoundFaults {...props} />
       <LinkedPlanOffer {...props} />
-    </>
+    </div>
   )
 }
 
@@ -199,9 +202,7 @@ function BriefingNotes({ session, lobby }: SessionProps) {
   return (
     <>
       {isSingle ? (
-        <div class="next-round">
-          <SingleRoundFields session={session} lobby={lobby} />
-        </div>
+        <SingleRoundFields session={session} lobby={lobby} />
       ) : (
         <Note title={texts.faults} text={nameOfChoice(faults)} />
       )}
