@@ -20,7 +20,7 @@ export type Misfit =
   | { code: 'refused'; step: PlanStep; refusal: FaultRefusal }
   | { code: 'too-long' }
 
-export type FitResult = { ok: true; plan: FaultPlan } | { ok: false; misfit: Misfit }
+type FitResult = { ok: true; plan: FaultPlan } | { ok: false; misfit: Misfit }
 
 function misfitOf({ steps }: FaultPlan, error: PlanError): Misfit {
   const [, index, field] = /^steps\[(\d+)\]\.?(\w*)/.exec('path' in error ? error.path : '') ?? []

@@ -1,7 +1,7 @@
 // The one list of faults, for a single round, a lesson's round and a cluster of bots. The field names the choice and
 // lists its faults. The dialogs that change it are loaded on demand.
 
-import { useId, useRef, useState } from 'preact/hooks'
+import { useEffect, useId, useRef, useState } from 'preact/hooks'
 import type { FaultChoice } from '#shared/chaos/fault-choice.ts'
 import { withoutStep } from '#shared/chaos/plan-steps.ts'
 import { fitTitle } from '#shared/chaos/plan.ts'
@@ -35,13 +35,24 @@ const StepDialog = lazyComponent(async () => (await import('./step-dialog.tsx'))
 type OpenDialog = 'sources' | 'add' | number | null
 
 export function FaultsField(props: FaultsFieldProps) {
-  const { value, onChange } = props
+  const { value } = props
   const id = useId()
   const opener = useRef<HTMLButtonElement>(null)
   const [dialog, setDialog] = useState<OpenDialog>(null)
   const close = (): void => setDialog(null)
   const plan = editablePlanOf(value, props)
   const isOwnPlan = typeof value === 'object' && 'plan' in value
+  const root = useRef<HTMLDivElement>(null)
+  const hasChanged = useRef(false)
+  const onChange = (choice: FaultChoice): void => {
+    hasChanged.current = true
+    props.onChange(choice)
+  }
+  // The field may be at the end of a panel, where what it now lists would be out of sight.
+  useEffect(() => {
+    if (hasChanged.current) root.current?.scrollIntoView({ block: 'nearest' })
+    hasChanged.current = false
+  }, [nameOfChoice(value), plan.steps.length])
   const edit = (edited: FaultPlan): void => onChange(edited.steps.length === 0 ? 'none' : { plan: edited })
   const remove = (index: number): void => {
     // The pressed button goes with its step.
@@ -49,7 +60,7 @@ export function FaultsField(props: FaultsFieldProps) {
     edit(withoutStep(plan, index))
   }
   return (
-    <div class="faults-field" role="group" aria-labelledby={`${id}-label`}>
+    <div class="faults-field" ref={root} role="group" aria-labelledby={`${id}-label`}>
       <div class="faults-head">
         <span id={`${id}-label`}>{texts.label}</span>
         <Button kind="quiet" icon="plus" opensDialog onClick={() => setDialog('add')}>
@@ -84,7 +95,7 @@ export function FaultsField(props: FaultsFieldProps) {
           </LinkButton>
         </details>
       )}
-      {dialog === 'sources' && <SourcesDialog {...props} onClose={close} />}
+      {dialog === 'sources' && <SourcesDialog {...props} onChange={onChange} onClose={close} />}
       {dialog !== null && dialog !== 'sources' && (
         <StepDialog {...props} plan={plan} index={dialog === 'add' ? null : dialog} onEdit={edit} onClose={close} />
       )}

@@ -22,7 +22,7 @@ async function downloadText(id: string, part: '' | '/facts', signal: AbortSignal
 }
 
 /** Counts the faults that an instructor added during the round. It reads the inputs of any version. */
-export function countAddedFaults(text: string): number {
+function countAddedFaults(text: string): number {
   const acceptAll = (): null => null
   const decoded = decodeRecording(text, acceptAll, acceptAll)
   if (!decoded.ok) return 0

@@ -43,6 +43,8 @@ describe.skipIf(isMissing('chromium'))("an earlier round's faults", () => {
     await page.locator('.next-round > summary').click()
     await chooseFaults(page, 'Round 1')
     await page.locator('.faults-steps li', { hasText: 'the leader with a minority' }).waitFor()
+    // Among bots the last node wins the first election, so another size gives another leader.
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 6 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await pressSpaceFor(page, lessonPlanText.next.start)
     await page.locator('.quick-fault').first().waitFor()
