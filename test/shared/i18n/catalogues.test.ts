@@ -12,7 +12,7 @@ import { LOCALES_DIRECTORY, readLocales } from '#scripts/text/locales.ts'
 type Token = Select['cases'][number]['tokens'][number]
 
 const NAMES = 'Blackboard Brightspace Canvas Elle Jepsen Moodle Netsplit Paxos Raft ShiViz TrueTime'
-const TECHNICAL_TERMS = 'ABD AppendEntries compare-and-set CRDT FLP RequestVote'
+const TECHNICAL_TERMS = 'ABD AppendEntries CheckQuorum compare-and-set CRDT FLP PreVote RequestVote'
 const ABBREVIATIONS = 'BUSY CAP Esc GET Multi-Paxos OR-Set PACELC ReadIndex SLO matchIndex nextIndex no-op'
 /** Terms that the Spanish text keeps as the papers have them. */
 const LOANWORDS =
