@@ -74,7 +74,9 @@ function LessonNotes({ plan }: { plan: LessonPlan }) {
       ))}
       {outageIdsOf(plan).map(id => (
         <div key={id}>
-          <b>{describeOutage(id).title}</b>
+          <p>
+            <b>{describeOutage(id).title}</b>
+          </p>
           <OutageNote id={id} />
         </div>
       ))}
