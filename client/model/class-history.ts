@@ -1,7 +1,10 @@
 // Arranges the history of a class for its home.
 
+import { checksumOfLesson } from '#shared/classroom/history.ts'
 import type { LessonSummary } from '#shared/classroom/history.ts'
+import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import type { PastVote } from '#shared/classroom/questions/question.ts'
+import { missionIdsOf } from '#shared/lesson/plans/rounds.ts'
 import type { Topic } from '#shared/lesson/topics.ts'
 import type { ClassHistory, PastRound } from '#shared/wire/rounds.ts'
 
@@ -49,19 +52,41 @@ export function pastLessonsOf({ lessons, rounds, votes = [] }: ClassHistory): Pa
     .toReversed()
 }
 
+/** Returns the missions of the rounds that count. A rehearsal with the trial student, for one, teaches nothing. */
+const countedMissionsOf = ({ rounds }: PastLesson): string[] =>
+  rounds.flatMap(({ mission, isUncounted }) => (isUncounted ? [] : mission))
+
+const wasTaught = (past: PastLesson): boolean => past.rounds.length === 0 || countedMissionsOf(past).length > 0
+
+/** Returns the topics of a lesson. Several rounds on one day count as one, because earlier versions stored none. */
+function taughtTopicsOf(past: PastLesson): string[] {
+  const missions = countedMissionsOf(past)
+  if (past.lesson === undefined) return missions.filter((id, index) => missions.lastIndexOf(id) > index)
+  return wasTaught(past) ? [past.lesson.missionId, ...missions] : []
+}
+
 /**
- * Returns the first mission after the latest taught one that the class has not been taught, or else the first that it
- * has skipped. A mission is taught by a lesson, or by several rounds on one day: earlier versions stored no lessons.
- * Rounds that do not count, such as a rehearsal with the trial student, teach nothing.
+ * Returns the first topic that the class has not been taught, from the furthest one of its latest lesson on, or else
+ * the first that it has skipped. A single round since then teaches no topic, but can show that the course has gone on.
  */
 export function nextInCourse(entries: readonly Topic[], past: readonly PastLesson[]): Topic | undefined {
-  const taught = past.flatMap(({ lesson, rounds }) => {
-    const missions = rounds.flatMap(({ mission, isUncounted }) => (isUncounted ? [] : mission)).toReversed()
-    if (rounds.length > 0 && missions.length === 0) return []
-    return lesson?.missionId ?? missions.filter((id, index) => missions.lastIndexOf(id) > index)
-  })
-  const latest = entries.findIndex(({ id }) => id === taught[0])
-  return [...entries.slice(latest + 1), ...entries].find(({ id }) => !taught.includes(id))
+  const taught = past.map(taughtTopicsOf)
+  const latest = taught.findIndex(ids => ids.length > 0)
+  const recent = [
+    ...(taught[latest] ?? []),
+    ...past.slice(0, latest < 0 ? undefined : latest).flatMap(countedMissionsOf),
+  ]
+  const furthest = entries.findLastIndex(({ id }) => recent.includes(id))
+  return [...entries.slice(Math.max(0, furthest)), ...entries].find(({ id }) => !taught.flat().includes(id))
+}
+
+/** Returns the first of the `saved` lessons, which come newest first, that has not been taught as it now is. */
+export function findPreparedLesson(saved: readonly LessonPlan[], past: readonly PastLesson[]): LessonPlan | undefined {
+  const taught = past.filter(wasTaught).flatMap(({ lesson }) => lesson ?? [])
+  const isVersionOf = (plan: LessonPlan, { title, missionId, checksum }: LessonSummary): boolean =>
+    title === plan.title &&
+    (checksum === undefined ? missionId === missionIdsOf(plan)[0] : checksum === checksumOfLesson(plan))
+  return saved.find(plan => !taught.some(lesson => isVersionOf(plan, lesson)))
 }
 
 /** Returns the indices of a round's clusters: the `featured` one, those with violations, and then the others. */

@@ -1,7 +1,9 @@
 // Reads lessons from files, and from the links and the browser's storage in which version 1.1 saved them.
 
 import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
-import { parseLessonPlan, LESSON_TEXT_MAX } from '#shared/lesson/plans/plan-file.ts'
+import { LESSONS_FILE_BYTES_MAX, parseLessonsFile } from '#shared/lesson/plans/lessons-file.ts'
+import type { LessonsParseResult } from '#shared/lesson/plans/lessons-file.ts'
+import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import type { LessonParseResult } from '#shared/lesson/plans/plan-file.ts'
 import { decodeText } from '#shared/util/decode-text.ts'
 import { loadItem, storeItem } from './safe-storage.ts'
@@ -39,12 +41,11 @@ export async function decodeLessonFragment(hash: string): Promise<LessonParseRes
   return text === null ? null : parseLessonPlan(text)
 }
 
-/** Parses the plan in a local file. Returns null if the file cannot be read. Never rejects. */
-export async function readLessonFile(file: Blob): Promise<LessonParseResult | null> {
-  // A character has at most 4 bytes, so a larger file need not be read.
-  if (file.size > 4 * LESSON_TEXT_MAX) return { ok: false, error: { code: 'too-large' } }
+/** Parses the lessons in a local file. Returns null if the file cannot be read. Never rejects. */
+export async function readLessonsFile(file: Blob): Promise<LessonsParseResult | null> {
+  if (file.size > LESSONS_FILE_BYTES_MAX) return { ok: false, error: { code: 'too-many-lessons' } }
   const bytes = await file.arrayBuffer().catch(() => null)
   if (bytes === null) return null
   const text = decodeText(new Uint8Array(bytes))
-  return text === null ? { ok: false, error: { code: 'not-text' } } : parseLessonPlan(text)
+  return text === null ? { ok: false, error: { code: 'not-text' } } : parseLessonsFile(text)
 }

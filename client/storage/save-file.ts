@@ -9,7 +9,7 @@ export function saveFile(name: string, parts: readonly (string | Blob)[], type: 
 }
 
 /** Returns a download name, e.g. `thursday-group-round-1.plan.json`. */
-export function planFileName(title: string, kind: 'plan' | 'lesson' = 'plan'): string {
+export function planFileName(title: string, kind: 'plan' | 'lesson' | 'lessons' = 'plan'): string {
   const slug = title
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')

@@ -106,7 +106,11 @@ export function createStore(committer: GroupCommitter, release: () => void = () 
       groups.submit({ name: 'saveFacts', args: [recordingId, facts] }, facts.byteLength),
     putWork: async (...args) => groups.submit({ name: 'putWork', args }, args[2].bytes),
     saveStories: async (...args) => groups.submit({ name: 'saveStories', args }, args[2].length),
-    saveLesson: async (...args) => groups.submit({ name: 'saveLesson', args }, args[1].body.length),
+    saveLessons: async (...args) =>
+      groups.submit(
+        { name: 'saveLessons', args },
+        sumBy(args[1], ({ body }) => body.length),
+      ),
 
     createClass: async (row, processId) =>
       groups.submit({ name: 'createClass', args: [{ ...row, body: JSON.stringify(row.body) }, processId ?? null] }),

@@ -215,7 +215,7 @@ function classToLock(call: StoreCall): string | null {
     case 'deleteClass':
     case 'append':
     case 'lastSeq':
-    case 'saveLesson':
+    case 'saveLessons':
     case 'putWork':
     case 'trimWork':
       return call.args[0]

@@ -290,10 +290,10 @@ export interface StoryStore {
  */
 export interface LessonStore {
   /**
-   * Stores a lesson in place of any with the same title. Resolves to false and stores nothing if the class has
-   * `countMax` others. Rejects with 'unknown-class', also if the class is in the bin or its body was erased.
+   * Stores lessons in order, each in place of any with the same title. Resolves to false and stores none if the class
+   * would have more than `countMax`. Rejects with 'unknown-class', also if it is in the bin or its body was erased.
    */
-  saveLesson(classId: string, lesson: { title: string; body: string }, countMax: number): Promise<boolean>
+  saveLessons(classId: string, lessons: readonly { title: string; body: string }[], countMax: number): Promise<boolean>
   /** Returns the bodies of a class's lessons, the one that was saved last first. */
   listLessons(classId: string): Promise<string[]>
   /** Does nothing if there is no such lesson. */
@@ -308,7 +308,7 @@ export interface StorageUsage {
 
 /**
  * The store's calls for the limit on total storage. These calls reject with 'storage-limit' if they would leave the
- * total above it: `createClass`, `saveLesson`, `putWork` with a quota, and `updateBody` with `isLimited`.
+ * total above it: `createClass`, `saveLessons`, `putWork` with a quota, and `updateBody` with `isLimited`.
  */
 export interface UsageStore {
   readUsage(): Promise<StorageUsage>

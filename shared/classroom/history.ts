@@ -1,6 +1,7 @@
 // What a class remembers of its term: a summary of each finished round, and the lessons that have ended. Both are part
 // of the class record, which is rewritten on each change, so they hold only numbers and codes.
 
+import { checksumHex } from '../sim/engine/hash.ts'
 import type { Stage } from '../sim/model/types.ts'
 import type { MistakeCount } from './mistake-counts.ts'
 import type { LessonPlan } from './lesson/plan.ts'
@@ -36,4 +37,14 @@ export interface LessonSummary extends Pick<LessonPlan, 'ready' | 'title'> {
   /** The lesson's rounds are the `roundCount` rounds after the first `earlierRounds` of the term. */
   earlierRounds: number
   roundCount: number
+  /** The `checksumOfLesson` of a titled lesson as it ended. Absent up to version 3.0. */
+  checksum?: string
 }
+
+const withSortedKeys = (_key: string, value: unknown): unknown =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+    : value
+
+/** Tells the version of a saved lesson that a class was taught from a later one. */
+export const checksumOfLesson = (plan: LessonPlan): string => checksumHex(JSON.stringify(plan, withSortedKeys))

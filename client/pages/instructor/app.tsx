@@ -39,7 +39,7 @@ import {
   currentClass,
 } from './state/class-secret.ts'
 import { MomentProjection } from './lesson/moment.tsx'
-import { LessonExports } from './lesson/lesson-links.tsx'
+import { ExportLessonsButton } from './lesson/lesson-links.tsx'
 import { ReplaceLessonDialog } from './lesson/start-lesson.tsx'
 import { setUrlCredential } from '../../storage/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -292,7 +292,7 @@ function ClassEndedPage({ session }: { session: InstructorSession }) {
     <>
       <LazyHome session={session} lobby={null}>
         <OpenAnotherClassButton />
-        <LessonExports session={session} />
+        <ExportLessonsButton session={session} />
       </LazyHome>
       {session.sheet.value === 'people' && <StudentsDialog session={session} lobby={null} />}
     </>

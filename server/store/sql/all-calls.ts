@@ -15,23 +15,23 @@ import { deleteSomeStudentsWork, workCalls } from './work.ts'
 
 /** The store calls for the lessons that instructors save. */
 const lessonCalls: SqlCallsOf<keyof LessonStore> = {
-  *saveLesson(classId, { title, body }, countMax) {
+  *saveLessons(classId, lessons, countMax) {
     const sql = `SELECT 1 FROM classes WHERE class_id = ? AND binned_at_ms IS NULL AND body <> 'null'`
     if ((yield* queryOne(sql, classId)) === null) throw storeErrors.unknownClass(classId)
-    const others = yield* queryAll<{ ordinal: number }>(
-      'SELECT ordinal FROM lessons WHERE class_id = ? AND title <> ? ORDER BY ordinal DESC',
+    const stored = yield* queryAll<{ title: string; ordinal: number }>(
+      'SELECT title, ordinal FROM lessons WHERE class_id = ? ORDER BY ordinal DESC',
       classId,
-      title,
     )
-    if (others.length >= countMax) return false
-    yield* queryAll(
-      `INSERT INTO lessons (class_id, title, ordinal, body) VALUES (?, ?, ?, ?)
-      ON CONFLICT (class_id, title) DO UPDATE SET ordinal = excluded.ordinal, body = excluded.body`,
-      classId,
-      title,
-      (others[0]?.ordinal ?? 0) + 1,
-      body,
-    )
+    if (new Set([...stored, ...lessons].map(({ title }) => title)).size > countMax) return false
+    for (const [index, { title, body }] of lessons.entries())
+      yield* queryAll(
+        `INSERT INTO lessons (class_id, title, ordinal, body) VALUES (?, ?, ?, ?)
+        ON CONFLICT (class_id, title) DO UPDATE SET ordinal = excluded.ordinal, body = excluded.body`,
+        classId,
+        title,
+        (stored[0]?.ordinal ?? 0) + index + 1,
+        body,
+      )
     return true
   },
   *listLessons(classId) {

@@ -89,9 +89,9 @@ function* rowsChangedBy({ name, args }: StoreCall): SqlProgram<(Rows & Limits) |
     case 'rewrite':
       // Its changes to the log only remove a little text.
       return { classId: args[0], tables: ['classes', 'work', 'submissions', 'lessons'] }
-    case 'saveLesson':
+    case 'saveLessons':
     case 'removeLesson':
-      return { classId: args[0], tables: ['lessons'], isLimited: name === 'saveLesson' }
+      return { classId: args[0], tables: ['lessons'], isLimited: name === 'saveLessons' }
     case 'putWork': {
       const [classId, , { student, item }, , { quota, classBytesMax, replaces } = {}] = args
       const where = ['student IN (?, ?) AND item = ?', student, replaces?.student ?? student, item] as const

@@ -3,7 +3,7 @@
 
 import type { ClassRecord } from '../../classroom/class-record.ts'
 import type { HomeworkSuggestion } from '../../classroom/exercises.ts'
-import { HISTORY_LENGTH_MAX } from '../../classroom/history.ts'
+import { checksumOfLesson, HISTORY_LENGTH_MAX } from '../../classroom/history.ts'
 import type { LessonSummary } from '../../classroom/history.ts'
 import { roundNumberOf } from '../../classroom/practice.ts'
 import { summariesOf } from '../../classroom/round-results.ts'
@@ -36,7 +36,8 @@ export function lessonsOf(record: ClassRecord, lastRound?: number): readonly Les
   const hasVoted = lacksMission(missionId) && record.pastVotes?.at(-1)?.lessonMs === session.beganMs
   if (roundCount <= 0 && !hasVoted && cuePositionsFrom(session, session.at, 1).length > 0) return lessons
   const current = { ready, missionId, beganMs: session.beganMs, earlierRounds, roundCount }
-  return [...lessons, title === undefined ? current : { ...current, title }].slice(-HISTORY_LENGTH_MAX)
+  const summary = title === undefined ? current : { ...current, title, checksum: checksumOfLesson(session.plan) }
+  return [...lessons, summary].slice(-HISTORY_LENGTH_MAX)
 }
 
 /** Returns the homework that the running lesson suggests, or else the latest one. */

@@ -92,16 +92,25 @@ function fitsInMessage(plan: LessonPlan): boolean {
   return valueCount <= LESSON_VALUES_MAX && new TextEncoder().encode(json).length <= LESSON_BYTES_MAX
 }
 
-/** Parses a plan from a file or link, or returns its first error. Never throws. */
-export function parseLessonPlan(text: string): LessonParseResult {
-  if (text.length > LESSON_TEXT_MAX) return { ok: false, error: { code: 'too-large' } }
-  let value: unknown
+/** Parses the JSON of a file, or says in which line it is wrong. */
+export function parseJson(text: string): { ok: true; value: unknown } | { ok: false; error: LessonPlanError } {
   try {
-    value = JSON.parse(text)
+    return { ok: true, value: JSON.parse(text) }
   } catch (error) {
     const line = /line (\d+) column/.exec(String(error))?.[1]
     return { ok: false, error: { code: 'not-json', line: line === undefined ? null : Number(line) } }
   }
+}
+
+/** Parses a plan from a file or link, or returns its first error. Never throws. */
+export function parseLessonPlan(text: string): LessonParseResult {
+  if (text.length > LESSON_TEXT_MAX) return { ok: false, error: { code: 'too-large' } }
+  const json = parseJson(text)
+  return json.ok ? validateLesson(json.value) : json
+}
+
+/** Turns the JSON of a lesson of any version into a plan, or returns its first error. Never throws. */
+export function validateLesson(value: unknown): LessonParseResult {
   if (typeof value !== 'object' || value === null || !('format' in value) || value.format !== LESSON_FORMAT)
     return { ok: false, error: { code: 'not-a-plan' } }
   const parsed = storedLessonSchema.safeParse(upgradeLessonPlan(value))

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { nextInCourse, pastLessonsOf, rankClusters } from '#client/model/class-history.ts'
+import { findPreparedLesson, nextInCourse, pastLessonsOf, rankClusters } from '#client/model/class-history.ts'
+import { checksumOfLesson } from '#shared/classroom/history.ts'
 import type { LessonSummary } from '#shared/classroom/history.ts'
+import { newLesson } from '#shared/lesson/plans/own-lesson.ts'
 import { missionTopics } from '#shared/lesson/topics.ts'
 import type { PastRound } from '#shared/wire/rounds.ts'
 
@@ -66,6 +68,42 @@ describe('nextInCourse', () => {
 
   test('counts two rounds on a day as a lesson, but not one', () => {
     expect([next([], roundsOn(1)), next([], roundsOn(1, 1))]).toEqual([0, 1].map(missionId))
+  })
+
+  const roundsOf = (...ids: string[]): PastRound[] =>
+    ids.map((mission, index) => ({ round: index + 1, mission, clusters: [] }))
+
+  test.each([
+    ['a single round of Raft', [], roundsOf('replicated-log'), 'replicated-log'],
+    ['a lesson that goes on to Raft', [lesson(1, 0, 2)], roundsOf('heartbeat', 'replicated-log'), 'paxos'],
+    ['a lesson that ends with a review', [lesson(4, 0, 2)], roundsOf('election', 'heartbeat'), 'lease'],
+  ])('does not go back to Quorums after %s', (_, lessons, rounds, expected) => {
+    expect(nextInCourse(missionTopics, pastLessonsOf({ lessons, rounds }))?.id).toBe(expected)
+  })
+})
+
+describe('findPreparedLesson', () => {
+  const monday = { ...newLesson(missionId(0)), title: 'Monday' }
+  const friday = { ...monday, title: 'Friday' }
+  const taught = { ...lesson(0, 0, 1), title: 'Monday', checksum: checksumOfLesson(monday) }
+  const find = (saved: (typeof monday)[], summary: LessonSummary, rounds = roundsOn(1)) =>
+    findPreparedLesson(saved, pastLessonsOf({ lessons: [summary], rounds }))
+
+  test('passes over a lesson that has been taught', () => {
+    expect([find([monday, friday], taught), find([monday], taught)]).toEqual([friday, undefined])
+  })
+
+  test('offers it again once it has changed', () => {
+    const changed = { ...monday, steps: monday.steps.slice(1) }
+    expect(find([changed], taught)).toBe(changed)
+  })
+
+  test('still offers it after a rehearsal', () => {
+    expect(find([monday], taught, [{ ...roundsOn(1)[0]!, isUncounted: true }])).toBe(monday)
+  })
+
+  test('knows a lesson that version 3.0 taught by its title', () => {
+    expect(find([monday], { ...lesson(0, 0, 1), title: 'Monday' })).toBeUndefined()
   })
 })
 

@@ -1,8 +1,10 @@
 import { deflateRawSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { readLessonFile, decodeLessonFragment } from '#client/storage/lesson-import.ts'
+import { readLessonsFile, decodeLessonFragment } from '#client/storage/lesson-import.ts'
 import { formatLessonPlanError } from '#client/pages/instructor/lesson/plans/format-error.ts'
-import { CUES_MAX } from '#shared/classroom/lesson/plan.ts'
+import { formatLessonsFileError } from '#client/pages/instructor/lesson/plans/import-lessons.ts'
+import { CUES_MAX, SAVED_LESSONS_MAX } from '#shared/classroom/lesson/plan.ts'
+import { lessonsFileOf } from '#shared/lesson/plans/lessons-file.ts'
 import { encodeLessonPlan, parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { conceptsLecture as lesson, firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { missionTopics } from '#shared/lesson/topics.ts'
@@ -15,7 +17,7 @@ const question = { kind: 'question', text: 'Safe?', options: ['Yes', 'No'] }
 
 test('a plan round-trips through a file', async () => {
   for (const plan of [lesson, firstLesson, ...missionLessons, { ...lesson, title: 'Año “2”' }]) {
-    expect(await readLessonFile(new Blob([`\uFEFF${encodeLessonPlan(plan)}`]))).toEqual({ ok: true, plan })
+    expect(await readLessonsFile(new Blob([`\uFEFF${encodeLessonPlan(plan)}`]))).toEqual({ ok: true, plans: [plan] })
   }
 })
 
@@ -23,12 +25,30 @@ const accented = { ...lesson, title: 'Quórum' }
 
 test('reads a file in UTF-16 with a byte order mark', async () => {
   const bytes = Buffer.from(`\uFEFF${encodeLessonPlan(accented)}`, 'utf16le')
-  expect(await readLessonFile(new Blob([bytes]))).toEqual({ ok: true, plan: accented })
+  expect(await readLessonsFile(new Blob([bytes]))).toEqual({ ok: true, plans: [accented] })
+})
+
+const fileOf = (...lessons: unknown[]): string => JSON.stringify({ ...lessonsFileOf([]), lessons }, null, 2)
+
+test.each(['utf8', 'utf16le'] as const)('reads all lessons in order from %s with Windows line ends', async encoding => {
+  const plans = [accented, firstLesson, ...missionLessons]
+  const bytes = Buffer.from(`\uFEFF${fileOf(...plans).replaceAll('\n', '\r\n')}`, encoding)
+  expect(await readLessonsFile(new Blob([bytes]))).toEqual({ ok: true, plans })
+})
+
+test.each([
+  ['a bad lesson', fileOf(lesson, { ...accented, steps: [] }), '“Quórum” cannot be read. The lesson: "steps" must'],
+  ['a bad lesson without a title', fileOf(lesson, null), 'Lesson 2 cannot be read.'],
+  ['no lessons', fileOf(), 'no lessons'],
+  ['too many lessons', fileOf(...Array.from({ length: SAVED_LESSONS_MAX + 1 }, () => lesson)), 'may have 50 lessons'],
+])('refuses a whole file with %s', async (_what, text, expected) => {
+  const result = await readLessonsFile(new Blob([text]))
+  expect(result?.ok === false && formatLessonsFileError(result.error)).toContain(expected)
 })
 
 test('refuses a file in Windows-1252, and names the encoding that it needs', async () => {
-  const result = await readLessonFile(new Blob([Buffer.from(encodeLessonPlan(accented), 'latin1')]))
-  expect(result?.ok === false && formatLessonPlanError(result.error)).toContain('UTF-8')
+  const result = await readLessonsFile(new Blob([Buffer.from(encodeLessonPlan(accented), 'latin1')]))
+  expect(result?.ok === false && formatLessonsFileError(result.error)).toContain('UTF-8')
 })
 
 test.each([

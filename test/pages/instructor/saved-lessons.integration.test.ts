@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { conceptsLecture, firstLesson } from '#shared/lesson/plans/presets.ts'
 import { texts as common } from '#text/common'
 import { texts as controlText } from '#text/lesson-controls'
+import { texts as fileText } from '#text/lesson-files'
 import { texts } from '#text/lesson-plans'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { setUpSite } from '../harness/site.ts'
@@ -99,8 +100,8 @@ describe('an instructor’s lesson', () => {
   test('can be exported after its class has ended', async () => {
     const { command, openView } = await openClassWith(monday)
     await command({ kind: 'close' })
-    const file = await (await openView()).download(choose.export({ title: 'Monday' }))
-    expect(JSON.parse(await file.text())).toEqual(monday)
+    const file = await (await openView()).download(fileText.export)
+    expect(JSON.parse(await file.text()).lessons).toEqual([monday])
   })
 
   test('takes a pasted deck, lists what it cannot use, and shows the notes beside their slide', async () => {

@@ -80,7 +80,7 @@ describe('the sweep', () => {
 
   test('leaves a class open once a lesson is saved with it', async () => {
     const { store, isOpenAt } = await setUp()
-    await store.saveLesson('C', { title: 'Tuesday', body: '{}' }, 1)
+    await store.saveLessons('C', [{ title: 'Tuesday', body: '{}' }], 1)
     expect(await isOpenAt(100)).toBe(true)
   })
 

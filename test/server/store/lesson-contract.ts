@@ -7,7 +7,7 @@ export function lessonContract(
   contractTest: (title: string, check: () => Promise<void>) => void,
   getStore: () => Store,
 ): void {
-  const save = (classId: string, title: string, body = title) => getStore().saveLesson(classId, { title, body }, 2)
+  const save = (classId: string, title: string, body = title) => getStore().saveLessons(classId, [{ title, body }], 2)
 
   /** Creates the classes C and D, each full with the lessons a and b. */
   async function withLessons(): Promise<Store> {
@@ -22,6 +22,14 @@ export function lessonContract(
     const store = await withLessons()
     expect([await save('C', 'a', 'edited'), await save('C', 'c')]).toEqual([true, false])
     expect(await store.listLessons('C')).toEqual(['edited', 'b'])
+  })
+
+  contractTest('stores several lessons in order, or none of them', async () => {
+    const store = await withLessons()
+    const lessons = ['c', 'd'].map(title => ({ title, body: title }))
+    expect([await store.saveLessons('C', lessons, 3), await store.saveLessons('D', lessons, 4)]).toEqual([false, true])
+    expect(await store.listLessons('C')).toEqual(['b', 'a'])
+    expect(await store.listLessons('D')).toEqual(['d', 'c', 'b', 'a'])
   })
 
   contractTest('removes a lesson from one class only', async () => {

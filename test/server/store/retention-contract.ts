@@ -198,7 +198,7 @@ export function retentionContract(
         await store.updateBody(id, 1, {}, id === 'YOUNG' ? 9_000 : 1_000)
       }
       await store.putWork('DRAFT', 1, aPiece('ada', { handedIn: 0 }), 1_000)
-      await store.saveLesson('LESSON', { title: 'Tuesday', body: '{}' }, 1)
+      await store.saveLessons('LESSON', [{ title: 'Tuesday', body: '{}' }], 1)
       await store.createRecording({ recordingId: 'R', classId: 'ROUND', round: 1, cluster: 0, header: {} }, 1)
       const listed = await store.listExpired(cutoffs)
       expect(listed.map(({ classId, bodyJson }) => [classId, bodyJson])).toEqual(

@@ -12,7 +12,7 @@ type Write = (store: Store) => Promise<unknown>
 
 const putLargeWork = (store: Store, student = 'ana', options = {}): Promise<void> =>
   store.putWork('C', 1, aPiece(student, { bytes: 50_000, content: LARGE }), 1, options)
-const saveLargeLesson: Write = store => store.saveLesson('C', { title: 'a', body: LARGE }, 9)
+const saveLargeLesson: Write = store => store.saveLessons('C', [{ title: 'a', body: LARGE }], 9)
 
 /** Writes that add `LARGE` to the class C, and that the limit refuses. */
 const LIMITED: Record<string, Write> = {

@@ -6,6 +6,8 @@ import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import { lessonOfClass } from '#shared/lesson/plans/presets.ts'
 import { topics } from '#shared/lesson/topics.ts'
+import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { sameJson } from '#shared/util/json.ts'
 import { texts } from '#text/class-home'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as voteTexts } from '#text/vote'
@@ -32,15 +34,15 @@ import {
 import { fetchHistory } from '../../../api/rounds.ts'
 import { preload } from '../../../loader/lazy-import.ts'
 import { hasTermData } from '../../../storage/saved-classes.ts'
-import { nextInCourse, pastLessonsOf } from '../../../model/class-history.ts'
+import { findPreparedLesson, nextInCourse, pastLessonsOf } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
 import { ClassMenu, ProjectorLink, classTitleOf, RetentionControls } from '../class/class-actions.tsx'
 import { ClassLinkReminder } from '../class/share.tsx'
 import { NextButton } from '../frame/next-button.tsx'
 import { openPoll } from '../lesson/poll/poll-sheet.tsx'
-import { chooseActivity, ownVersionOf } from '../lobby/activity.ts'
+import { chooseActivity } from '../lobby/activity.ts'
 import { PublicLinkButton } from '../public-link/link-button.tsx'
-import { AllLessonsLink, EditLessonLink, PrintNotesLink } from '../lesson/lesson-links.tsx'
+import { AllLessonsLink, EditLessonLink, NewLessonLink, PrintNotesLink } from '../lesson/lesson-links.tsx'
 import { planName, runningStepName, conceptCardName, missionName } from '../lesson/names.ts'
 import type { SessionProps } from '../state/session.ts'
 import { EndLessonButton, requestedPage } from './home-switch.tsx'
@@ -55,7 +57,7 @@ import { needsGrading } from '../../../model/grading/grading-queues.ts'
 import { ReopenButton } from './reopen-button.tsx'
 import { SetHomeworkLink } from './set-homework-link.tsx'
 import { ErrorBoundary, IsolatedPanels } from '../../../components/error-boundary.tsx'
-import { useSavedLessons } from '../lesson/saved-lessons.ts'
+import { savedLessons, useSavedLessons } from '../lesson/saved-lessons.ts'
 import { startLesson } from '../lesson/start-lesson.tsx'
 import './home.css'
 
@@ -73,6 +75,7 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
   const history = usePolled(fetchHistory, access, POLL_INTERVAL_MS)
   const { value: work, refresh: refreshWork } = usePolled(fetchClassWork, access, WORK_POLL_INTERVAL_MS)
   const lessons = history.value && pastLessonsOf(history.value)
+  const hasSavedLoaded = useSavedLessons(session)
   // The instructor may not open the term table again until this browser is gone.
   useEffect(() => {
     if (hasTermData(access.code))
@@ -120,7 +123,7 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
               </>
             ) : (
               <ErrorBoundary>
-                <NextStep session={session} lobby={lobby} lessons={lessons} />
+                <NextStep session={session} lobby={lobby} lessons={hasSavedLoaded ? lessons : null} />
               </ErrorBoundary>
             )}
           </section>
@@ -146,12 +149,17 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
 
 const leaveHome = (): void => void (requestedPage.value = 'class')
 
-/** Leads back to the lesson in progress, or else offers the next one. `lessons` is null until they have loaded. */
+/**
+ * Leads back to the lesson in progress, or else offers the one that the instructor prepared last, or else the next
+ * topic's. `lessons` is null until they and the saved ones have loaded.
+ */
 function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonly PastLesson[] | null }) {
   const running = session.runningPlan.value
   const entry = lessons && nextInCourse(topics, lessons)
-  useSavedLessons(session)
-  const plan = entry && ownVersionOf(lessonOfClass(entry))
+  const [declined, setDeclined] = useState<LessonPlan | null>(null)
+  const found = lessons && findPreparedLesson(savedLessons.value, lessons)
+  const prepared = found && !sameJson(found, declined) ? found : null
+  const plan = prepared ?? (entry && lessonOfClass(entry))
   if (running !== null)
     return (
       <>
@@ -171,19 +179,15 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
   }
   return (
     <>
-      {entry === undefined && (
+      {plan === undefined && (
         <>
           <Heading label={texts.next} title={texts.complete} note={texts.completeNote} />
           <NextButton keyAction="startLesson" action={{ label: texts.choose, run: chooseLesson }} />
         </>
       )}
-      {entry && plan && (
+      {plan && (
         <>
-          <Heading
-            label={texts.next}
-            title={plan.title ?? topicHeading(entry.id).name}
-            note={texts.about({ question: topicHeading(entry.id).question, minutes: plannedMinutes(plan) })}
-          />
+          <Heading label={texts.next} {...describeOffer(plan)} />
           <NextButton
             keyAction="startLesson"
             action={{ label: texts.start, run: () => void startLesson(session, plan) }}
@@ -198,6 +202,12 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
         )}
         {plan && <EditLessonLink session={session} plan={plan} />}
         {plan && <PrintNotesLink plan={plan} />}
+        {prepared && entry && (
+          <LinkButton onClick={() => setDeclined(prepared)}>
+            {texts.topicInstead({ topic: topicHeading(entry.id).name })}
+          </LinkButton>
+        )}
+        <NewLessonLink session={session} missionId={entry?.hasMission ? entry.id : lobby.missionId} />
         <AllLessonsLink session={session} />
         {lobby.isBetweenLessons && <LinkButton onClick={chooseSingleRound}>{texts.single}</LinkButton>}
         <LinkButton opensDialog onClick={() => openPoll(session)}>
@@ -206,6 +216,14 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
       </div>
     </>
   )
+}
+
+/** Names a saved lesson by its title, and a built-in one by its topic. */
+function describeOffer(plan: LessonPlan): { title: string; note: string } {
+  const minutes = plannedMinutes(plan)
+  if (plan.title !== undefined) return { title: plan.title, note: texts.prepared({ minutes }) }
+  const { name, question } = topicHeading(plan.mission.missionId)
+  return { title: name, note: texts.about({ question, minutes }) }
 }
 
 function Heading({ label, title, note }: { label: string; title: string; note: string }) {

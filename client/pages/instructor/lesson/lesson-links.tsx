@@ -1,14 +1,19 @@
 import { signal } from '@preact/signals'
+import { useState } from 'preact/hooks'
 import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { findDraft } from '../../../storage/lesson-drafts.ts'
 import { texts } from '#text/lesson-plans'
+import { texts as fileTexts } from '#text/lesson-files'
+import { lessonsFileOf } from '#shared/lesson/plans/lessons-file.ts'
+import { newLesson } from '#shared/lesson/plans/own-lesson.ts'
 import { encodeLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { texts as instructorTexts } from '#text/instructor'
 import type { InstructorSession } from '../state/session.ts'
-import { LinkButton } from '../../../components/index.ts'
+import { Button, LinkButton, Notice } from '../../../components/index.ts'
 import { planFileName, saveFile } from '../../../storage/save-file.ts'
+import { classTitleOf } from '../class/class-actions.tsx'
 import { planName } from './names.ts'
-import { savedLessons, useSavedLessons } from './saved-lessons.ts'
+import { refreshLessons, savedLessons } from './saved-lessons.ts'
 
 /** The lesson that the dialog of lessons edits, or null while it lists them. */
 export const editedLesson = signal<LessonPlan | null>(null)
@@ -47,18 +52,34 @@ export function AllLessonsLink({ session }: { session: InstructorSession }) {
 export const exportLesson = (plan: LessonPlan): void =>
   saveFile(planFileName(planName(plan), 'lesson'), [encodeLessonPlan(plan)], 'application/json')
 
-/** Offers the lessons of a class that has ended, and so has no editor, for use in the next one. */
-export function LessonExports({ session }: { session: InstructorSession }) {
-  useSavedLessons(session)
+/** Opens the editor on a new lesson about a mission. */
+export function NewLessonLink({ session, missionId }: { session: InstructorSession; missionId: string }) {
+  return (
+    <LinkButton opensDialog onClick={() => openLessonEditor(session, newLesson(missionId))}>
+      {texts.titles.own}
+    </LinkButton>
+  )
+}
+
+/** Downloads all saved lessons as one file, if there are any. */
+export function ExportLessonsButton({ session }: { session: InstructorSession }) {
+  const [error, setError] = useState<string | null>(null)
+  const exportAll = async (): Promise<void> => {
+    // Another page may have saved a lesson meanwhile.
+    const refreshed = await refreshLessons(session)
+    setError(refreshed.ok ? null : refreshed.reason)
+    if (!refreshed.ok) return
+    const text = `${JSON.stringify(lessonsFileOf(savedLessons.peek()), null, 2)}\n`
+    saveFile(planFileName(classTitleOf(session), 'lessons'), [text], 'application/json')
+  }
   if (savedLessons.value.length === 0) return null
   return (
-    <div class="instructor-row">
-      {savedLessons.value.map(plan => (
-        <LinkButton key={plan.title} onClick={() => exportLesson(plan)}>
-          {texts.choose.export({ title: planName(plan) })}
-        </LinkButton>
-      ))}
-    </div>
+    <>
+      <Button icon="save" onClick={() => void exportAll()}>
+        {fileTexts.export}
+      </Button>
+      {error !== null && <Notice kind="error">{error}</Notice>}
+    </>
   )
 }
 

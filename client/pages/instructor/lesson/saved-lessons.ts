@@ -1,13 +1,17 @@
 // The lessons that are saved with the class on this page.
 
 import { signal } from '@preact/signals'
-import { useLayoutEffect } from 'preact/hooks'
-import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { SAVED_LESSONS_MAX } from '#shared/classroom/lesson/plan.ts'
 import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { sameJson } from '#shared/util/json.ts'
 import type { ClassAccess, ApiResult } from '../../../api/http.ts'
-import { deleteLesson, fetchLessons, postLesson } from '../../../api/lessons.ts'
+import { deleteLesson, fetchLessons, postLesson, postLessons } from '../../../api/lessons.ts'
+import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
+import { findFreeTitle, planImport } from '../../../model/lesson-titles.ts'
+import type { LessonImport } from '../../../model/lesson-titles.ts'
 import { findBrowserLessons, markImported, parseLessonPlans } from '../../../storage/lesson-import.ts'
+import { texts as fileTexts } from '#text/lesson-files'
 import { texts } from '#text/lesson-plans'
 import type { InstructorSession } from '../state/session.ts'
 import { planName } from './names.ts'
@@ -52,11 +56,11 @@ async function add(
   plan: LessonPlan,
   base = plan,
 ): Promise<ApiResult<LessonPlan>> {
-  const wanted = planName(plan).slice(0, TITLE_LENGTH_MAX)
-  const isTaken = (title: string): boolean =>
-    lessons.some(saved => saved.title === title && !sameJson(saved, base) && !sameJson(saved, { ...plan, title }))
-  let title = wanted
-  for (let n = 2; isTaken(title); n++) title = `${wanted.slice(0, TITLE_LENGTH_MAX - ` ${n}`.length)} ${n}`
+  const title = findFreeTitle(
+    lessons,
+    planName(plan),
+    saved => sameJson(saved, base) || sameJson(saved, { ...plan, title: saved.title }),
+  )
   const titled = { ...plan, title }
   const result = await postLesson(access, titled)
   if (!result.ok) return result
@@ -71,6 +75,27 @@ async function add(
  */
 export const saveLesson = (session: InstructorSession, plan: LessonPlan, base = plan): Promise<ApiResult<LessonPlan>> =>
   withLessons(session, (access, lessons) => add(access, lessons, plan, base))
+
+/** Saves those of some lessons that the class lacks, all or none. No lesson is replaced. */
+export const addLessons = (
+  session: InstructorSession,
+  plans: readonly LessonPlan[],
+): Promise<ApiResult<LessonImport>> =>
+  withLessons(session, async (access, lessons) => {
+    const planned = planImport(
+      lessons,
+      plans.map(plan => ({ ...plan, title: planName(plan) })),
+    )
+    const total = lessons.length + planned.added.length
+    if (total > SAVED_LESSONS_MAX) {
+      const reason = fileTexts.noRoom({ max: SAVED_LESSONS_MAX, total, excess: total - SAVED_LESSONS_MAX })
+      return { ok: false, reason, isNotFound: false }
+    }
+    const result = planned.added.length === 0 ? null : await postLessons(access, planned.added)
+    if (result?.ok === false) return result
+    lessons.unshift(...planned.added)
+    return { ok: true, value: planned }
+  })
 
 export const removeLesson = (session: InstructorSession, plan: LessonPlan): Promise<ApiResult<null>> =>
   withLessons(session, async (access, lessons) => {
@@ -95,15 +120,23 @@ export function refreshLessons(session: InstructorSession): Promise<ApiResult<nu
   return withLessons(session, () => Promise.resolve({ ok: true, value: null }))
 }
 
-/** Loads `savedLessons`, also after a reconnection, and adds those that version 1.1 saved in this browser. */
-export function useSavedLessons(session: InstructorSession): void {
+/**
+ * Loads `savedLessons`, also after a reconnection and whenever the instructor returns from another tab, which may have
+ * saved one. Adds those that version 1.1 saved in this browser. Returns whether the first attempt is over.
+ */
+export function useSavedLessons(session: InstructorSession): boolean {
   const isLost = session.link.state.value === 'lost'
+  const [hasLoaded, setHasLoaded] = useState(false)
+  const load = (): void =>
+    void withLessons(session, importFromBrowser).then(result => {
+      savedLessonsError.value = result.ok ? null : result.reason
+      setHasLoaded(true)
+    })
   useLayoutEffect(() => {
     if (currentCode !== session.code) savedLessons.value = []
     currentCode = session.code
-    if (isLost) return
-    void withLessons(session, importFromBrowser).then(result => {
-      savedLessonsError.value = result.ok ? null : result.reason
-    })
+    if (!isLost) load()
   }, [session, isLost])
+  useWindowEvent('focus', load)
+  return hasLoaded
 }

@@ -2,28 +2,33 @@ import { useEffect, useState } from 'preact/hooks'
 import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { conceptsLecture, firstLesson, topicLesson } from '#shared/lesson/plans/presets.ts'
 import { ownMaterialOf } from '#shared/lesson/plans/cues.ts'
+import { newLesson } from '#shared/lesson/plans/own-lesson.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import { Button, FilePicker, Notice, Dialog } from '../../../../components/index.ts'
-import { readLessonFile, decodeLessonFragment } from '../../../../storage/lesson-import.ts'
+import { decodeLessonFragment } from '../../../../storage/lesson-import.ts'
 import { lessonDrafts } from '../../../../storage/lesson-drafts.ts'
+import { texts as fileTexts } from '#text/lesson-files'
 import { texts } from '#text/lesson-plans'
 import type { SessionProps } from '../../state/session.ts'
 import { clearLinkedLessonFragment, linkedLessonFragment, linkedLessonTitle } from '../plan-link.ts'
-import { editedLesson } from '../lesson-links.tsx'
+import { editedLesson, ExportLessonsButton } from '../lesson-links.tsx'
 import { planName, planNameAndLength } from '../names.ts'
 import { removeLesson, savedLessons, savedLessonsError, saveLesson, useSavedLessons } from '../saved-lessons.ts'
 import { startLesson } from '../start-lesson.tsx'
 import { LessonPlanEditor } from './editor.tsx'
 import { formatLessonPlanError } from './format-error.ts'
+import { importLessons } from './import-lessons.ts'
+import type { Feedback } from './import-lessons.ts'
 import './plans.css'
 
 const t = texts.choose
 
 /** Modal dialog for choosing, importing and editing lesson plans. */
-export function PlansSheet({ session }: SessionProps) {
+export function PlansSheet({ session, lobby }: SessionProps) {
   const edited = editedLesson.value
   const setEdited = (plan: LessonPlan | null): void => void (editedLesson.value = plan)
-  const [error, setError] = useState<string | null>(null)
+  const [feedback, setFeedback] = useState<Feedback | null>(null)
+  const setError = (text: string | null): void => setFeedback(text === null ? null : { kind: 'error', text })
   const savedPlans = savedLessons.value
   const [deleted, setDeleted] = useState<LessonPlan | null>(null)
   const running = session.runningPlan.value
@@ -42,11 +47,6 @@ export function PlansSheet({ session }: SessionProps) {
     const result = await removeLesson(session, plan)
     setError(result.ok ? null : result.reason)
     if (result.ok) setDeleted(plan)
-  }
-  const importFile = async (file: File): Promise<void> => {
-    const result = await readLessonFile(file)
-    if (result?.ok === true) return save(result.plan)
-    setError(`${file.name}: ${result === null ? texts.wrong.unreadable : formatLessonPlanError(result.error)}`)
   }
   /** Anyone can send a link, so its lesson opens in the editor and is saved only on request. */
   const openLink = async (hash: string): Promise<void> => {
@@ -75,14 +75,20 @@ export function PlansSheet({ session }: SessionProps) {
         <LessonPlanEditor session={session} initialPlan={edited} onDone={close} onBack={() => setEdited(null)} />
       ) : (
         <div class="session-plans">
-          <FilePicker
-            label={t.open}
-            kind="button button-plain"
-            icon="open"
-            accept=".json,application/json"
-            onFile={file => void importFile(file)}
-          />
-          {error !== null && <Notice kind="error">{error}</Notice>}
+          <div class="instructor-row">
+            <Button kind="light" icon="plus" onClick={() => setEdited(newLesson(lobby.missionId))}>
+              {texts.titles.own}
+            </Button>
+            <FilePicker
+              label={fileTexts.import}
+              kind="button button-plain"
+              icon="open"
+              accept=".json,application/json"
+              onFile={file => void importLessons(session, file).then(setFeedback)}
+            />
+            <ExportLessonsButton session={session} />
+          </div>
+          {feedback !== null && <Notice kind={feedback.kind}>{feedback.text}</Notice>}
           {savedLessonsError.value !== null && <Notice kind="info">{savedLessonsError.value}</Notice>}
           {running !== null && (
             <div class="instructor-row">
