@@ -50,6 +50,8 @@ function dropTitle(lessons: LessonPlan[], title: string): void {
   if (index >= 0) lessons.splice(index, 1)
 }
 
+const hasDefaultTitle = ({ title = '' }: LessonPlan): boolean => title.replace(/ \d+$/, '') === texts.titles.own
+
 async function add(
   access: ClassAccess,
   lessons: LessonPlan[],
@@ -66,6 +68,9 @@ async function add(
   if (!result.ok) return result
   dropTitle(lessons, title)
   lessons.unshift(titled)
+  // A new title makes a copy. But a lesson that merely gets its first real title would leave an unfinished twin.
+  const unnamed = lessons.find(saved => saved !== titled && sameJson(saved, base) && hasDefaultTitle(saved))
+  if (unnamed !== undefined && (await deleteLesson(access, planName(unnamed))).ok) dropTitle(lessons, planName(unnamed))
   return { ok: true, value: titled }
 }
 

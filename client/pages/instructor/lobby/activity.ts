@@ -4,6 +4,7 @@ import { signal } from '@preact/signals'
 import type { CuePosition, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
+import { missionIdsOf } from '#shared/lesson/plans/rounds.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { texts } from '#text/instructor'
 import type { SessionProps } from '../state/session.ts'
@@ -11,28 +12,43 @@ import { savedLessons } from '../lesson/saved-lessons.ts'
 import { startLesson } from '../lesson/start-lesson.tsx'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 
-export const ACTIVITIES = ['first', 'mission', 'single'] as const
-export type Activity = (typeof ACTIVITIES)[number]
+const BUILT_IN_ACTIVITIES = ['first', 'mission', 'single'] as const
+export type Activity = (typeof BUILT_IN_ACTIVITIES)[number] | 'prepared'
 
 const choice = signal<Activity | null>(null)
 
 /** Returns the instructor's latest saved version of a built-in lesson, or else that lesson. */
-export const ownVersionOf = (plan: LessonPlan): LessonPlan =>
-  savedLessons.value.find(
-    ({ ready, mission }) => ready === plan.ready && mission.missionId === plan.mission.missionId,
-  ) ?? plan
+const ownVersionOf = (plan: LessonPlan): LessonPlan =>
+  savedLessons.value.find(saved => saved.ready === plan.ready && missionIdsOf(saved)[0] === plan.mission.missionId) ??
+  plan
 
 export function chooseActivity(activity: Activity): void {
   choice.value = activity
 }
 
-/** Returns the instructor's choice. The default is the first lesson, unless the class has played or is a trial. */
-export const chosenActivity = (lobby: LobbyView): Activity =>
-  choice.value ?? (lobby.round === 0 && !lobby.isInTrial ? 'first' : 'single')
+/** Returns the activity that runs the lesson which was saved last, in a class that has yet to play. */
+function activityOfPrepared(lobby: LobbyView): Activity | undefined {
+  const [prepared] = savedLessons.value
+  if (prepared === undefined || lobby.round > 0) return undefined
+  return BUILT_IN_ACTIVITIES.find(activity => planOf(activity, lobby) === prepared) ?? 'prepared'
+}
+
+export const activitiesOf = (lobby: LobbyView): readonly Activity[] =>
+  activityOfPrepared(lobby) === 'prepared' ? ['prepared', ...BUILT_IN_ACTIVITIES] : BUILT_IN_ACTIVITIES
+
+/**
+ * Returns the instructor's choice. The default is the prepared lesson or else the first, unless the class has played
+ * or is a trial.
+ */
+export function chosenActivity(lobby: LobbyView): Activity {
+  if (choice.value !== null && activitiesOf(lobby).includes(choice.value)) return choice.value
+  return lobby.round === 0 && !lobby.isInTrial ? (activityOfPrepared(lobby) ?? 'first') : 'single'
+}
 
 /** Returns the lesson plan of an activity, or null for a single round. */
 export function planOf(activity: Activity, lobby: LobbyView): LessonPlan | null {
   if (activity === 'single') return null
+  if (activity === 'prepared') return savedLessons.value[0] ?? null
   // A stored class may name a mission that this version lacks.
   const isFirst = activity === 'first' || findTopic(lobby.missionId) === undefined
   return ownVersionOf(isFirst ? firstLesson : missionLesson(lobby.missionId))

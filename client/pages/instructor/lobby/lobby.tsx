@@ -23,10 +23,10 @@ import { momentChannel } from '../../../model/replay/moment-channel.ts'
 import { currentGuidance, planNameAndLength } from '../lesson/names.ts'
 import { useNavigation } from '../lesson/navigation.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { AllLessonsLink, EditLessonLink, PrintNotesLink } from '../lesson/lesson-links.tsx'
+import { AllLessonsLink, EditLessonLink, NewLessonLink, PrintNotesLink } from '../lesson/lesson-links.tsx'
 import { LinkedPlanOffer, MissionField, RoundFaultsField, StageField } from '../setup/setup.tsx'
 import { selectMission } from '../setup/round-setup.ts'
-import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
+import { activitiesOf, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
 import type { Activity } from './activity.ts'
 import { useSavedLessons } from '../lesson/saved-lessons.ts'
 import { Seating } from './seating.tsx'
@@ -139,20 +139,20 @@ function Roster({ session, lobby }: SessionProps) {
   )
 }
 
-/** Offers the first lesson, a mission's lesson or a single round, and the mission. */
+/** Offers a prepared lesson, the first lesson, a mission's lesson or a single round, and the mission. */
 function ActivityPanel({ session, lobby }: SessionProps) {
   const titleId = useId()
   useSavedLessons(session)
   const plan = chosenPlan(lobby)
   const chooseMission = (missionId: string): void => {
-    if (chosenActivity(lobby) === 'first') chooseActivity('mission')
+    if (chosenActivity(lobby) !== 'single') chooseActivity('mission')
     selectMission({ session, lobby }, missionId)
   }
   return (
     <section class="activity-panel" aria-labelledby={titleId}>
       <div class="activities" role="radiogroup" aria-labelledby={titleId}>
         <h2 id={titleId}>{texts.activities.title}</h2>
-        {ACTIVITIES.map(activity => (
+        {activitiesOf(lobby).map(activity => (
           <ActivityOption key={activity} activity={activity} lobby={lobby} />
         ))}
       </div>
@@ -165,6 +165,7 @@ function ActivityPanel({ session, lobby }: SessionProps) {
       ) : (
         <div class="lesson-links">
           <EditLessonLink session={session} plan={plan} />
+          <NewLessonLink session={session} missionId={lobby.missionId} />
           <AllLessonsLink session={session} />
           <PrintNotesLink plan={plan} />
         </div>
