@@ -7,7 +7,6 @@ import { missionLesson } from '#shared/lesson/plans/presets.ts'
 import { pausedLeader } from '#shared/lesson/plans/ready-faults.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { texts as homeText } from '#text/class-home'
-import { texts as frameText } from '#text/instructor-frame'
 import { texts as fileText } from '#text/lesson-files'
 import { texts } from '#text/lesson-plans'
 import { until } from '../../server/harness/classroom.ts'
@@ -84,10 +83,11 @@ describe('prepared lessons', () => {
   })
 
   test("are the first choice in a new class's lobby", async () => {
-    const view = await (await openClassWith(lessonOf('Monday'), lessonOf('Tuesday'))).openView()
+    const { openView, instructor } = await openClassWith(lessonOf('Monday'), lessonOf('Tuesday'))
+    const view = await openView()
     await view.find('.activity.is-chosen', 'Tuesday')
-    await view.click('button', frameText.home)
-    await view.find('.home-next h2', 'Tuesday')
+    await pressSpaceFor(view, /./)
+    await instructor.first('session', ({ running }) => running?.plan.title === 'Tuesday')
   })
 
   test('keep apart under the default title, and leave no twin when they get their own', async () => {
