@@ -6,6 +6,7 @@ import { timestampsWorksheet } from '#shared/lesson/sheets/timestamps/sheet.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { textsIn as commonTextIn } from '#text/common'
 import { textsIn as instructorTextIn } from '#text/instructor'
+import { textsIn as lessonTextIn } from '#text/lesson-plans'
 import { textsIn as playTextIn } from '#text/play'
 import { textsIn as privacyTextIn } from '#text/privacy'
 import { textsIn as projectorTextIn } from '#text/projector'
@@ -288,6 +289,14 @@ export async function tourRareDialogs({ url, visit, capture }: TourContext): Pro
   await request(secret, 'PUT', `/handed/sheet.stamps.r0/${student}/mark`, { of: 2, level: 'target', line: 'Bien.' })
   await storeSeat(page, { code, secret, token })
   await stop('graded-sheet', `/sheet?class=${code}&sheet=stamps`, 'text=Bien.')
+
+  const running = await createTestClass(url, 0)
+  await page.goto(`${url}/instructor#${running.opened.code}.${running.opened.secret}`)
+  await page.getByRole('button', { name: lessonTextIn('es').label, exact: true }).click()
+  await expectOk(running.instructor.command({ kind: 'session', plan: firstLesson }))
+  await page.getByRole('button', { name: lessonTextIn('es').choose.restart }).click()
+  await page.locator('[data-dialog="replace-lesson"]').waitFor()
+  await capture('dialogs-replace-lesson', page)
 
   await page.goto(`${url}/instructor#${code}.${secret}`)
   await page.locator('.instructor-lobby').waitFor()

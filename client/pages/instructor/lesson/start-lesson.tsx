@@ -1,6 +1,7 @@
 // Every control that starts a lesson goes through here, because a lesson that is replaced cannot be resumed.
 
 import { signal } from '@preact/signals'
+import { useEffect } from 'preact/hooks'
 import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { texts } from '#text/instructor-frame'
@@ -37,6 +38,8 @@ export async function startLesson(
 
 /** Asks the question of `startLesson`, above any other dialog. */
 export function ReplaceLessonDialog() {
+  // The question must not follow the page into another class.
+  useEffect(() => () => replacement.peek()?.answer(false), [])
   if (replacement.value === null) return null
   const { running, plan, answer } = replacement.value
   const t = sameJson(running, plan) ? texts.restart : texts.replace
