@@ -145,7 +145,7 @@ function ActivityPanel({ session, lobby }: SessionProps) {
   useSavedLessons(session)
   const plan = chosenPlan(lobby)
   const chooseMission = (missionId: string): void => {
-    if (chosenActivity(lobby) !== 'single') chooseActivity('mission')
+    if (chosenActivity(lobby) === 'first') chooseActivity('mission')
     selectMission({ session, lobby }, missionId)
   }
   return (
@@ -156,7 +156,9 @@ function ActivityPanel({ session, lobby }: SessionProps) {
           <ActivityOption key={activity} activity={activity} lobby={lobby} />
         ))}
       </div>
-      <MissionField current={plan === null ? lobby.missionId : missionIdsOf(plan)[0]} onChoose={chooseMission} />
+      {chosenActivity(lobby) !== 'prepared' && (
+        <MissionField current={plan === null ? lobby.missionId : missionIdsOf(plan)[0]} onChoose={chooseMission} />
+      )}
       {plan === null ? (
         <>
           <StageField session={session} lobby={lobby} />
