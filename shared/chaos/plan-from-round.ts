@@ -1,13 +1,12 @@
 // Turns the faults of a round into a plan that plays them again, each with its aim.
 
 import { faultRegistry } from '../faults/index.ts'
-import type { RecordingHeader } from '../recording/format.ts'
-import { specialSeatOf } from '../sim/create-world.ts'
+import { nodeIds, specialSeatOf } from '../sim/create-world.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
-import type { Json, NodeId, SimMs } from '../sim/model/types.ts'
+import type { Json, NodeId, RoundStart, SimMs } from '../sim/model/types.ts'
 import { isFaultParams } from '../sim/validate-fault.ts'
 import { sameJson } from '../util/json.ts'
 import { inferAim, nodeFieldsOf } from './infer-aim.ts'
@@ -85,18 +84,16 @@ function withoutUnusedIds(plan: FaultPlan): FaultPlan {
   return { ...plan, steps }
 }
 
-type RoundHeader = Pick<RecordingHeader, 'seed' | 'settings' | 'nodes'>
-
 /** Turns faults into steps with their aims, and with ids that no step of `others` has. */
 function aimSteps(
   mission: MissionModel,
-  header: RoundHeader,
+  header: RoundStart,
   faults: readonly PlayedFault[],
   others: readonly PlanStep[] = [],
 ): { steps: PlannedFault[]; manualIds: Set<string> } {
   const takenIds = new Set(others.map(stepId))
   let count = others.length
-  const ids = header.nodes
+  const ids = nodeIds(header.settings.nodes)
   const roles = mission.setup.assignRoles?.(ids, specialSeatOf(header))
   /** The nodes of the steps that may hit others next time, by their references. */
   const earlier = new Map<string, Json>()
@@ -133,7 +130,7 @@ function aimSteps(
  */
 export function buildPlanFromRound(
   mission: MissionModel,
-  header: RoundHeader,
+  header: RoundStart,
   facts: Iterable<Fact>,
   title: string,
 ): FaultPlan {
@@ -145,7 +142,7 @@ export function buildPlanFromRound(
 export function withManualFaults(
   plan: FaultPlan,
   mission: MissionModel,
-  header: RoundHeader,
+  header: RoundStart,
   facts: Iterable<Fact>,
 ): FaultPlan {
   const manual = findPlayedFaults(mission, facts).filter(({ start }) => isManualFault(start.fault))

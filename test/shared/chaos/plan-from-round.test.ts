@@ -7,7 +7,6 @@ import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 
@@ -32,7 +31,7 @@ function play(missionId: string, chaos: HeadlessOptions['chaos'], seed: number, 
     if (fact.kind === 'fault-started')
       hits.push({ nodes: Object.values(fact.params!).flat().map(String), leader: leaders.current()[0] })
   })
-  return { hits, plan: buildPlanFromRound(mission, { seed, settings, nodes: nodeIds(nodes) }, facts, 'Again') }
+  return { hits, plan: buildPlanFromRound(mission, { seed, settings }, facts, 'Again') }
 }
 
 describe('the faults of a round, played again', () => {
@@ -80,12 +79,7 @@ describe('buildPlanFromRound', () => {
   const fact = (atMs: number, kind: string, fault: string, endsAtMs: number | null = null) =>
     ({ atMs, kind, fault, node: null, type: 'ring', params: {}, endsAtMs }) as Fact
   const build = (facts: Fact[], title = 'Again') =>
-    buildPlanFromRound(
-      missions['election']!,
-      { seed: 1, settings: { nodes: 5 } as never, nodes: nodeIds(5) },
-      facts,
-      title,
-    )
+    buildPlanFromRound(missions['election']!, { seed: 1, settings: { nodes: 5, level: 'L2' } }, facts, title)
 
   test('gives a fault the time for which it was healed, extended or held', () => {
     const { steps } = build([
