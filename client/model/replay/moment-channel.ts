@@ -19,11 +19,11 @@ export interface RecordedMoment {
 }
 
 /** The moment of a projected replay, and the question that its card asks. */
-export interface OfferedMoment extends RecordedMoment {
+interface OfferedMoment extends RecordedMoment {
   question: QuestionCue
 }
 
-export interface AskedMoment extends RecordedMoment {
+interface AskedMoment extends RecordedMoment {
   classCode: string
   /** See `firstVoteOf`. */
   vote: number

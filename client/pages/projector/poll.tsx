@@ -45,7 +45,7 @@ function useMomentPicture(classCode: string, question: QuestionView) {
     async signal => {
       if (asked === null) return null
       // Imported on demand, because it needs the simulation.
-      const { openMoment, MomentPicture } = await import('../replay/asked-moment.tsx')
+      const { openMoment, MomentPicture } = await import('../replay/projected.tsx')
       const opened = await openMoment(asked, signal)
       return opened && { MomentPicture, opened }
     },

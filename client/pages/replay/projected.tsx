@@ -20,6 +20,9 @@ import { usePlayback } from './playback.tsx'
 import { StoryView, useStory } from './story.tsx'
 import type { StoryState } from './story.tsx'
 
+// A projector view loads this file for a vote too. With a second entry, the build would copy what the two share.
+export { MomentPicture, openMoment } from './asked-moment.tsx'
+
 const texts = all.projector
 
 /** Returns the moment at a navigator's position, and plays it. */

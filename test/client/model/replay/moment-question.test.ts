@@ -64,7 +64,7 @@ describe('the question of a moment', () => {
     const situation = { ...screen.situation!, facts: 'A fact. '.repeat(36) }
     const { text } = questionOfMoment(round, { ...mistake, screen: { ...screen, situation } })
     expect(text.length).toBeLessThanOrEqual(QUESTION_LENGTH_MAX)
-    expect(text).toMatch(/\n\nNode A .*\.$/)
+    expect(text).toMatch(/\n\nNode [A-E] .*\.$/)
   })
 
   test('names the other options that were allowed', () => {

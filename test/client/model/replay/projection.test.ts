@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { MomentChannel } from '#client/model/replay/moment-channel.ts'
 import { Projection, ProjectionFollower, watchProjection } from '#client/model/replay/projection.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
 
 const recording = { text: 'a recording', id: null, info: null, featured: null }
 const at = (fragment: string) => ({ fragment, isPlaying: false, speed: 1 })
@@ -76,6 +78,16 @@ describe('a projection', () => {
     expect(follower.followed.value).not.toBeNull()
   })
 
+  test('gives way to a vote until the replay moves', () => {
+    const follower = new ProjectionFollower('ABCDEF')
+    const projection = project()
+    follower.isCoveredByVote.value = true
+    expect([projection.state.value, follower.visibleReplay.value]).toEqual(['followed', null])
+    projection.publish(recording, at('#t=2'))
+    vi.runAllTimers()
+    expect(follower.visibleReplay.value?.position).toEqual(at('#t=2'))
+  })
+
   test("passes a press in the projector's window to the replay", () => {
     const follower = new ProjectionFollower('ABCDEF')
     const onPress = vi.fn()
@@ -83,5 +95,45 @@ describe('a projection', () => {
     follower.press('next')
     vi.runAllTimers()
     expect(onPress).toHaveBeenCalledExactlyOnceWith('next')
+  })
+})
+
+describe('the moment of a vote', () => {
+  const asked = { recording, fragment: '#t=1', classCode: 'ABCDEF', vote: 3, uncoveredAt: 'answer' } as const
+  const offered = { recording, fragment: '#t=1', question: { kind: 'question', text: 'Why?', options: [] } } as const
+  const vote = (n: number, isSecond = false) => ({ n, firstVote: isSecond ? {} : null }) as QuestionView
+
+  function openTab(): MomentChannel {
+    const tab = new MomentChannel()
+    vi.runAllTimers()
+    return tab
+  }
+
+  test("shows in its question's two votes only, and only in its class", () => {
+    const projector = openTab()
+    openTab().ask(asked)
+    vi.runAllTimers()
+    const votes = [vote(3), vote(4, true), vote(4)]
+    expect(votes.map(question => projector.momentOf('ABCDEF', question))).toEqual([asked, asked, null])
+    expect(projector.momentOf('GHJKLM', vote(3))).toBeNull()
+  })
+
+  test('reaches a tab that opens later, as does the offer of a replay', () => {
+    openTab().ask(asked)
+    openTab().offer(offered)
+    const later = openTab()
+    expect([later.momentOf('ABCDEF', vote(3)), later.offered.value]).toEqual([asked, offered])
+  })
+
+  test('stays on offer when an earlier replay leaves the projector', () => {
+    const [view, earlier, later] = [openTab(), openTab(), openTab()]
+    earlier.offer(offered)
+    later.offer({ ...offered, fragment: '#t=2' })
+    earlier.offer(null)
+    vi.runAllTimers()
+    expect(view.offered.value?.fragment).toBe('#t=2')
+    later.offer(null)
+    vi.runAllTimers()
+    expect(view.offered.value).toBeNull()
   })
 })
