@@ -20,7 +20,8 @@ function leaderAfter(facts: readonly Fact[]): string | undefined {
 
 describe.skipIf(isMissing('chromium'))("an earlier round's faults", () => {
   const clock = new TestClock()
-  let seed = 0
+  // The seeds 2 and 3 elect different leaders.
+  let seed = 1
   const app = setUpApp('earlier-round', () => ({ clock, newSeed: () => ++seed }))
 
   /** Returns the side of the round's first fault, and who led when it began. */
@@ -43,8 +44,6 @@ describe.skipIf(isMissing('chromium'))("an earlier round's faults", () => {
     await page.locator('.next-round > summary').click()
     await chooseFaults(page, 'Round 1')
     await page.locator('.faults-steps li', { hasText: 'the leader with a minority' }).waitFor()
-    // Among bots the last node wins the first election, so another size gives another leader.
-    await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 6 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await pressSpaceFor(page, lessonPlanText.next.start)
     await page.locator('.quick-fault').first().waitFor()
