@@ -1,7 +1,8 @@
 import { isNodeSelector } from '#shared/chaos/selectors.ts'
 import type { LabelledField } from '#shared/describe/faults.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { Slider } from './controls.tsx'
-import { formatFieldValue, targetSelectorsFor, targetName } from '../model/faults/form.ts'
+import { formatFieldValue, isLeaderless, targetSelectorsFor, targetName } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
 import { texts } from '#text/instructor-view'
 import { Select } from './forms.tsx'
@@ -14,8 +15,7 @@ export interface FaultParameterFieldProps {
   nodes: readonly string[]
   /** The nodes that the selectors in `value` currently resolve to. */
   resolved: readonly string[]
-  /** Whether the mission has no leader. */
-  isLeaderless: boolean
+  mission: Mission
   onChange: (value: FormValue) => void
 }
 
@@ -25,6 +25,8 @@ export function FaultParameterField(props: FaultParameterFieldProps) {
   switch (field.type) {
     case 'nodes':
       return <NodesField {...props} />
+    case 'node':
+      return <NodeField {...props} />
     case 'integer':
       return (
         <Slider
@@ -40,8 +42,23 @@ export function FaultParameterField(props: FaultParameterFieldProps) {
   }
 }
 
+/** Selects one node, by its relation to the leader or by its letter. */
+function NodeField({ field: { label }, value, nodes, mission, onChange }: FaultParameterFieldProps) {
+  return (
+    <label class="palette-field">
+      <span>{label}</span>
+      <Select
+        value={String(value)}
+        options={['leader', 'any-other', ...nodes]}
+        nameOf={option => targetName(option, mission)}
+        onChange={onChange}
+      />
+    </label>
+  )
+}
+
 /** Selects a set of nodes: either a selector that is resolved when the fault starts, or an explicit list. */
-function NodesField({ field: { label }, value, nodes, resolved, isLeaderless, onChange }: FaultParameterFieldProps) {
+function NodesField({ field: { label }, value, nodes, resolved, mission, onChange }: FaultParameterFieldProps) {
   const selected = typeof value === 'object' ? value : []
   const [first = ''] = selected
   // In a leaderless mission the selectors 'leader' and 'any' mean the same. The dropdown offers only 'leader', so show
@@ -49,7 +66,7 @@ function NodesField({ field: { label }, value, nodes, resolved, isLeaderless, on
   const selector =
     selected.length !== 1 || !isNodeSelector(first)
       ? EXPLICIT_NODES
-      : isLeaderless && first === 'any'
+      : isLeaderless(mission) && first === 'any'
         ? 'leader'
         : first
   return (
@@ -58,8 +75,8 @@ function NodesField({ field: { label }, value, nodes, resolved, isLeaderless, on
         <span>{label}</span>
         <Select
           value={selector}
-          options={[...targetSelectorsFor(isLeaderless), EXPLICIT_NODES]}
-          nameOf={option => (option === EXPLICIT_NODES ? texts.faults.these : targetName(option, isLeaderless))}
+          options={[...targetSelectorsFor(mission), EXPLICIT_NODES]}
+          nameOf={option => (option === EXPLICIT_NODES ? texts.faults.these : targetName(option, mission))}
           onChange={option => onChange(option === EXPLICIT_NODES ? resolved : [option])}
         />
       </label>

@@ -143,6 +143,7 @@ export class InstructorFeed {
         name: cluster.header.cluster,
         nodes: [...cluster.header.nodes],
         seed: cluster.header.seed,
+        roles: cluster.situation.roles,
         clockOffsetsMs: [...cluster.header.settings.clockOffsetsMs],
         clusterParams: cluster.header.settings.chosen ?? {},
         nowMs: cluster.displayMs(wallMs),

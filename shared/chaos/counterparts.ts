@@ -7,11 +7,12 @@ import { partition } from '../faults/network/partition.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import type { Json, NodeId, Seed } from '../sim/model/types.ts'
 import type { ActiveFault } from '../sim/model/world.ts'
-import type { PlanContext } from './plan-runner.ts'
-import { createTargetContext, dependsOnLeader, resolveSelectors } from './selectors.ts'
+import { createTargetContext, dependsOnLeader, resolveSelectors, seatsOf } from './selectors.ts'
+import type { SpecialNodes } from './selectors.ts'
 
 /** What decides how a fault affects a cluster. The clusters of a round have the same `ids`: bots fill empty seats. */
-export interface ClusterSituation extends Pick<PlanContext, 'ids' | 'roles' | 'holder'> {
+export interface ClusterSituation extends SpecialNodes {
+  ids: readonly NodeId[]
   /** Null in a mission without leaders. */
   leaders: readonly NodeId[] | null
   /** The nodes that students play now, including those at which a bot stands in for an idle student. */
@@ -33,10 +34,11 @@ function traitsOf(cluster: ClusterSituation, node: NodeId, isAimedAtLeader: bool
   return [
     isAimedAtLeader && node === (leaders?.[0] ?? ids[0]),
     roles?.[node],
+    seatsOf(cluster).includes(node),
     countReachable(ids, cluster.faults, node),
     mentionsOf(cluster, node).toSorted().join(),
     leaders?.indexOf(node),
-    node === holder?.node,
+    node === holder?.grantee,
     node,
   ]
 }
@@ -91,14 +93,15 @@ export function resolveAlike(
   model: ClusterSituation,
   cluster: ClusterSituation,
 ): FaultParams {
-  const context = createTargetContext(model.ids, model.leaders, seed)
+  const context = createTargetContext(model.ids, model.leaders, seed, model)
   const isAimedAtLeader = model.leaders !== null && dependsOnLeader(fault, params, model.ids)
   const counterparts = findCounterparts(model, cluster, isAimedAtLeader)
   const counterpartOf = (value: Json): Json => counterparts.get(value) ?? value
-  const entries = Object.entries(resolveSelectors(fault, params, context)).map(([name, value]): [string, Json] => [
-    name,
-    Array.isArray(value) ? value.map(counterpartOf) : counterpartOf(value),
-  ])
+  // The button cuts off what students would miss: the lock holder if there is one, and no bot-only node.
+  const aim = isPartitionButton(fault, params) && { ids: seatsOf(context), leader: context.holder ?? context.leader }
+  const entries = Object.entries(resolveSelectors(fault, params, { ...context, ...aim })).map(
+    ([name, value]): [string, Json] => [name, Array.isArray(value) ? value.map(counterpartOf) : counterpartOf(value)],
+  )
   const alike = Object.fromEntries(entries)
   const { side } = alike
   if (isPartitionButton(fault, params) && Array.isArray(side)) alike['side'] = withOnlyStudent(side, cluster)

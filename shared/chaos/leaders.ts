@@ -5,6 +5,11 @@ import type { NodeId } from '../sim/model/types.ts'
 /** The node that last acquired the lock. `isInCriticalSection` is true between its read and its write. */
 export interface LockHolder {
   node: NodeId
+  /**
+   * The lock holder for a fault that starts at once. A plan can wait until `node` is at work, but for a third of the
+   * time `node` has already released the lock, and a fault there would change nothing.
+   */
+  grantee: NodeId
   isInCriticalSection: boolean
   /** True between its check of the lease and the sending of its write. */
   hasCheckedLease: boolean
@@ -39,6 +44,7 @@ export function watchLeaders({ faults: { leaderTracker, lockTracker } }: Pick<Mi
       if (lockTracker === undefined || node === null) return null
       return {
         node,
+        grantee: lockTracker.grantee(lockState) ?? node,
         isInCriticalSection: lockTracker.isInCriticalSection(lockState),
         hasCheckedLease: lockTracker.hasCheckedLease(lockState),
       }

@@ -5,6 +5,7 @@ import { drawBetween } from '../sim/engine/random.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Json, NodeId, Roles, Seed } from '../sim/model/types.ts'
+import type { LockHolder } from './leaders.ts'
 
 /** The cluster state and random source needed to resolve selectors. */
 export interface SelectorContext {
@@ -25,19 +26,30 @@ export interface SelectorContext {
   pick(purpose: string, min: number, max: number): number
 }
 
+/** Returns the nodes that students can play. */
+export const seatsOf = ({ ids, botOnlyNodes = 0 }: Pick<SelectorContext, 'ids' | 'botOnlyNodes'>): NodeId[] =>
+  ids.slice(0, ids.length - botOnlyNodes)
+
+/** The nodes that have a special part in a cluster, other than its leaders. */
+export interface SpecialNodes extends Pick<SelectorContext, 'roles' | 'botOnlyNodes'> {
+  holder?: LockHolder | null
+}
+
 /**
  * Creates the context of a fault that the instructor starts. The same seed picks the same nodes, so a page
  * can preview what the server will do. While nobody leads, the first node counts as the leader. In a mission without
- * leaders, `leaders` is null and a random node does.
+ * leaders, `leaders` is null and a random seat does.
  */
 export function createTargetContext(
   ids: readonly NodeId[],
   leaders: readonly NodeId[] | null,
   seed: Seed,
+  { roles, holder, botOnlyNodes }: SpecialNodes = {},
 ): SelectorContext {
   const pick: SelectorContext['pick'] = (purpose, min, max) => drawBetween(seed, `target ${purpose}`, 0, 0, min, max)
-  const leader = leaders === null ? ids[pick('stand-in', 0, ids.length - 1)] : (leaders[0] ?? ids[0])
-  return { ids, leader: leader ?? '', pick }
+  const seats = seatsOf({ ids, botOnlyNodes })
+  const leader = leaders === null ? seats[pick('stand-in', 0, seats.length - 1)] : (leaders[0] ?? ids[0])
+  return { ids, leader: leader ?? '', holder: holder?.grantee, roles, botOnlyNodes, pick }
 }
 
 /** Draws `count` nodes from `from` without replacement, and returns them in seat order. */
@@ -76,8 +88,8 @@ function studentWithPeers(context: SelectorContext, peerCount: number): NodeId[]
   return [...student, ...sampleNodes(context, 'with the student', peers, peerCount)]
 }
 
-const everyOtherSeat = ({ ids, botOnlyNodes = 0 }: SelectorContext, first: 0 | 1): NodeId[] =>
-  ids.slice(0, ids.length - botOnlyNodes).filter((_, seat) => seat % 2 === first)
+const everyOtherSeat = (context: SelectorContext, first: 0 | 1): NodeId[] =>
+  seatsOf(context).filter((_, seat) => seat % 2 === first)
 
 /** The node selectors. `minority` is the largest minority: two nodes in a cluster of five. */
 export const NODE_SELECTORS = {

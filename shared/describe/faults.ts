@@ -107,7 +107,7 @@ export function describeFaultRefusal(refusal: FaultRefusal | ActionRefusal): str
 }
 
 /** A field of a fault's form. */
-export type LabelledField = Extract<FaultField, { type: 'integer' | 'nodes' }> & {
+export type LabelledField = Extract<FaultField, { type: 'integer' | 'nodes' | 'node' }> & {
   label: string
   amount?: AmountMessage | undefined
 }
@@ -125,7 +125,7 @@ export interface LabelledFault extends Fault {
 }
 
 function labelField(field: FaultField, label: string, amount?: AmountMessage): LabelledField {
-  if (field.type === 'nodes') return { ...field, label }
+  if (field.type === 'nodes' || field.type === 'node') return { ...field, label }
   if (field.type !== 'integer') return fail(`a form has no control for a ${field.type}`)
   return { ...field, label, amount, unit: lookUp(texts.units, field.unit) ?? field.unit }
 }

@@ -14,7 +14,7 @@ import type { PackedFact } from '../recording/packed-facts.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
 import type { Exercise } from '../classroom/exercises.ts'
-import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/model/types.ts'
+import type { Seed, Json, Level, MessageId, NodeId, Roles, SimMs, Stage } from '../sim/model/types.ts'
 import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, CorrectAnswer, VotedStory } from '../classroom/questions/question.ts'
@@ -294,6 +294,8 @@ export interface InstructorCluster extends ClusterSummary {
   nodes: NodeId[]
   /** Roles are derived from the seed, so students do not receive it until the round is over. */
   seed: number
+  /** Absent in a mission without roles. */
+  roles?: Roles | undefined
   clockOffsetsMs: number[]
   /** Cluster-wide parameters that were set before the round. */
   clusterParams: { readonly [name: string]: number }

@@ -2,6 +2,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
+import type { SpecialNodes } from '#shared/chaos/selectors.ts'
 import { createMetricFolds, foldMissionMetrics } from '#shared/analysis/mission-metrics.ts'
 import { foldMetrics, metricsOf, createMetricsState } from '#shared/analysis/metrics.ts'
 import { FaultEffects } from '#shared/analysis/fault-effects.ts'
@@ -82,6 +83,8 @@ export interface ObservedCluster {
   readonly hasLeaderRole: boolean
   /** Returns the current leaders. The fault target `leader` resolves to the first. */
   leaders(): readonly NodeId[]
+  /** Returns what the fault targets such as `bank` and `holder` resolve to. */
+  specialNodes(): SpecialNodes
   /** When the number of leaders last changed between none, one and several. */
   readonly leadersSinceMs: SimMs
   /** The ids of the faults that started while nobody led. Empty in a mission without leaders. */
@@ -307,6 +310,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     secretRoles: {},
     hasLeaderRole: mission.faults.leaderTracker !== undefined,
     leaders: () => leaders.current(),
+    specialNodes: () => ({ roles: start.roles, holder: leaders.holder(), botOnlyNodes: mission.setup.botOnlyNodes }),
     leadersSinceMs: 0,
     leaderlessFaults,
     lastActionMs: node => lastActionByNode.get(node) ?? null,

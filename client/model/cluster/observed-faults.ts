@@ -4,7 +4,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { ActiveFault } from '#shared/sim/model/world.ts'
 import type { StageFault, StagePartition } from '../../phaser/scene.ts'
-import { toStageFault } from './stage-fault.ts'
+import { mergeIdentical, toStageFault } from './stage-fault.ts'
 
 /** Duration of a partition's opening and closing animation, in simulated ms. */
 const PARTITION_ANIMATION_MS = 360
@@ -112,7 +112,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
       }
     },
     at,
-    stageFaultsAt: nowMs => at(nowMs).flatMap(fault => stageFaults.get(fault) ?? []),
+    stageFaultsAt: nowMs => mergeIdentical(at(nowMs).flatMap(fault => stageFaults.get(fault) ?? [])),
     partitionsAt: (nowMs, isPaused) =>
       partitions.flatMap(({ fault, sides, oneWay, span }, index): StagePartition[] => {
         const { fromMs, toMs } = span

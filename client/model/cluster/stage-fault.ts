@@ -67,3 +67,12 @@ export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): Stage
   const where = isEverywhere ? texts.everywhere : formatLinks(links, ids).replace('↔', mark === 'partition' ? '|' : '↔')
   return { ...common, mark, label: texts.atLinks({ what, where }) }
 }
+
+/** Gives faults that do the same at the same time one label, with their number. Its Heal button ends one of them. */
+export function mergeIdentical(faults: readonly StageFault[]): StageFault[] {
+  return faults.flatMap(fault => {
+    const twins = faults.filter(({ label, endsAtMs }) => label === fault.label && endsAtMs === fault.endsAtMs)
+    if (twins.length === 1) return fault
+    return fault === twins[0] ? { ...fault, label: `${fault.label} ×${twins.length}` } : []
+  })
+}

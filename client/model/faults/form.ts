@@ -9,6 +9,8 @@ import { language } from '#language'
 import { groupBy } from '#shared/util/group-by.ts'
 import { describeFault, describeFaultRefusal } from '#shared/describe/faults.ts'
 import { partition } from '#shared/faults/network/partition.ts'
+import { suggestedPresets } from '#shared/faults/suggested.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { FaultPermissions } from '#shared/sim/validate-fault.ts'
 import type { FaultPreview } from '../../phaser/scene.ts'
@@ -28,28 +30,36 @@ export function allowedDurations(fault: Fault): (number | null)[] {
   return fault.canLastUntilHealed ? [...allowed, null] : allowed
 }
 
-/** Returns the form's initial values: the nodes of the fault's first preset and its default numbers. */
-export function defaultFormValues(fault: LabelledFault): FormValues {
-  const preset = fault.presets[0]?.params ?? {}
+/** Returns the form's initial values: the nodes of the first of its presets, and the fault's default numbers. */
+export function defaultFormValues(fault: LabelledFault, presets = fault.presets): FormValues {
+  const preset = presets[0]?.params ?? {}
   const values = Object.entries(fault.formFields).map(([name, field]): [string, FormValue] => {
     if (field.type === 'integer') return [name, field.defaultValue]
-    const nodes = preset[name]
-    return [name, Array.isArray(nodes) ? nodes.filter(item => typeof item === 'string') : ['leader']]
+    const nodes = [preset[name]].flat().filter(item => typeof item === 'string')
+    return [name, field.type === 'node' ? (nodes[0] ?? '') : nodes]
   })
   return { ...fault.fixedInForm, ...Object.fromEntries(values) }
 }
 
-/**
- * All node selectors except those for mission roles, whose nodes the instructor picks directly on the stage, and
- * `in-turn`, which needs a plan.
- */
-const allTargetSelectors = selectorsFor().filter(selector => selector !== 'in-turn')
+/** Only a plan knows whose turn it is, and which nodes the students played when the round began. */
+const PLAN_ONLY_SELECTORS: readonly NodeSelector[] = [
+  'in-turn',
+  'student',
+  'students-peer',
+  'students-minority',
+  'students-majority',
+]
 const LEADER_ONLY_SELECTORS: readonly NodeSelector[] = ['any', 'leaders-minority', 'leaders-majority']
+
+export const isLeaderless = ({ faults }: Pick<Mission, 'faults'>): boolean => faults.leaderTracker === undefined
+
 /**
  * Returns the node selectors that the form offers, in display order. In a leaderless mission, `leader` means any node.
  */
-export const targetSelectorsFor = (isLeaderless: boolean): readonly NodeSelector[] =>
-  isLeaderless ? allTargetSelectors.filter(item => !LEADER_ONLY_SELECTORS.includes(item)) : allTargetSelectors
+export const targetSelectorsFor = (mission: Mission): NodeSelector[] =>
+  selectorsFor(mission).filter(
+    item => !PLAN_ONLY_SELECTORS.includes(item) && !(isLeaderless(mission) && LEADER_ONLY_SELECTORS.includes(item)),
+  )
 
 /** Returns form values without the nodes that a cluster does not have. Selectors are kept. */
 export function keepValidTargets(fault: Fault, values: FaultParams, ids: readonly NodeId[]): FaultParams {
@@ -66,9 +76,21 @@ export function keepValidTargets(fault: Fault, values: FaultParams, ids: readonl
 export const resolveFormValues = (fault: Fault, values: FaultParams, context: SelectorContext): FaultParams =>
   resolveSelectors(fault, keepValidTargets(fault, values, context.ids), context)
 
-/** Returns the fault's presets. In a leaderless mission, those that mention the leader are retitled. */
-export const presetsFor = ({ presets }: LabelledFault, isLeaderless: boolean): readonly LabelledPreset[] =>
-  isLeaderless ? presets.map(preset => ({ ...preset, title: preset.leaderlessTitle })) : presets
+/**
+ * Returns the presets of a fault's form. Of a fault that the mission suggests, these are the ones that make a point
+ * there. Of any other, they are all those whose roles the mission has. Without a leader, their titles name none.
+ */
+export function presetsFor({ type, presets }: LabelledFault, mission: Mission): LabelledPreset[] {
+  const suggestedIds = suggestedPresets(mission).map(({ id }) => id)
+  const suggested = presets.filter(({ id }) => suggestedIds.includes(`${type}/${id}`))
+  const selectors = selectorsFor(mission)
+  const fitsMission = ({ params }: LabelledPreset): boolean =>
+    Object.values(params)
+      .flat()
+      .every(value => !isNodeSelector(value) || selectors.includes(value))
+  const offered = suggested.length > 0 ? suggested : presets.filter(fitsMission)
+  return isLeaderless(mission) ? offered.map(preset => ({ ...preset, title: preset.leaderlessTitle })) : offered
+}
 
 /** Formats a number for the page's locale, with a typographic minus, e.g. `2,500`. */
 export const formatNumber = (value: number): string => value.toLocaleString(language).replace('-', '−')
@@ -93,8 +115,8 @@ export const describeDuration = (ms: number | null): string =>
 type FaultGroup = keyof typeof texts.groups
 
 /** Returns the form's label for a node selector. A node id is returned unchanged. */
-export const targetName = (target: string, isLeaderless = false): string =>
-  isNodeSelector(target) ? stepTexts.targets[isLeaderless && target === 'leader' ? 'any' : target] : target
+export const targetName = (target: string, mission: Mission): string =>
+  isNodeSelector(target) ? stepTexts.targets[isLeaderless(mission) && target === 'leader' ? 'any' : target] : target
 
 /** A sample cluster to which a fault is applied in order to classify it. */
 const SAMPLE_NODES = ['A', 'B', 'C', 'D', 'E']

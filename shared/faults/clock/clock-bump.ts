@@ -6,8 +6,9 @@ export const clockBump = {
   fields: { ...nodeFields, byMs: integerField('ms', -60_000, 60_000, 10_000, 100) },
   sentenceValues: params => ({ isBack: intParam(params, 'byMs') < 0, jumpMs: Math.abs(intParam(params, 'byMs')) }),
   presets: [
-    { id: 'ahead', params: { nodes: ['any'], byMs: 10_000 } },
-    { id: 'back', params: { nodes: ['any'], byMs: -10_000 } },
+    { id: 'ahead', params: { nodes: ['any'], byMs: 30_000 } },
+    { id: 'back', params: { nodes: ['any'], byMs: -30_000 } },
+    { id: 'half', params: { nodes: ['half'], byMs: -30_000 } },
   ],
   ...standardDuration,
   needs: () => 'bent-clocks',

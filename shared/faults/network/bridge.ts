@@ -4,6 +4,10 @@ import { includesNode, standardDuration } from '../common.ts'
 /** A partial partition: two sides cannot reach each other, but one node reaches both. */
 export const bridge = {
   fields: { bridge: { type: 'node' }, side: { type: 'nodes', proper: true } },
+  presets: [
+    { id: 'leader', params: { bridge: 'leader', side: ['half-of-others'] } },
+    { id: 'follower', params: { bridge: 'any-other', side: ['leader'] } },
+  ],
   ...standardDuration,
   validate: (params, ids) =>
     includesNode(params['side'], String(params['bridge']))

@@ -7,6 +7,10 @@ export const flapping = {
     side: { type: 'nodes', proper: true },
     everyMs: integerField('ms', 500, 60_000, 5_000, 500),
   },
+  presets: [
+    { id: 'fast', params: { side: ['leader'], everyMs: 5_000 } },
+    { id: 'slow', params: { side: ['leader'], everyMs: 25_000 } },
+  ],
   ...standardDuration,
   phaseMs: params => intParam(params, 'everyMs'),
   link: (params, from, to, { phase }) =>

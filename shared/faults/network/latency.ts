@@ -41,10 +41,13 @@ export const latency = {
     correlation: integerField('%', 0, 99, defaults.correlation),
   },
   presets: [
-    { id: 'slowNotDead', params: { ...LEADER_LINKS, ...defaults, extraMs: 25_000, spreadMs: 5_000, share: 30 } },
-    { id: 'everywhere', params: { ...ALL_LINKS, ...defaults } },
-    { id: 'heavyTail', params: { ...ALL_LINKS, ...defaults, extraMs: 500, spreadMs: 1_500, shape: 'pareto' } },
-    { id: 'bursts', params: { ...ALL_LINKS, ...defaults, shape: 'exponential', correlation: 90 } },
+    { id: 'slowNotDead', params: { ...LEADER_LINKS, ...defaults, extraMs: 35_000, spreadMs: 2_000 } },
+    { id: 'everywhere', params: { ...ALL_LINKS, ...defaults, extraMs: 4_000 } },
+    { id: 'heavyTail', params: { ...ALL_LINKS, ...defaults, extraMs: 1_000, spreadMs: 5_000, shape: 'pareto' } },
+    {
+      id: 'bursts',
+      params: { ...ALL_LINKS, ...defaults, extraMs: 4_000, spreadMs: 4_000, shape: 'exponential', correlation: 90 },
+    },
   ],
   fixedInForm: { shape: defaults.shape, correlation: defaults.correlation },
   ...standardDuration,

@@ -8,7 +8,10 @@ export const oneWay = {
   presets: [
     { id: 'cannotSend', params: { from: ['leader'], to: ['others'] } },
     { id: 'cannotReceive', params: { from: ['others'], to: ['leader'] } },
-    { id: 'oneLink', params: { from: ['any-other'], to: ['leader'] } },
+    { id: 'oneLink', params: { from: ['leader'], to: ['any-other'] } },
+    { id: 'holder', params: { from: ['holder'], to: ['all'] } },
+    { id: 'bank', params: { from: ['bank'], to: ['all'] } },
+    { id: 'timeMasters', params: { from: ['bot-only'], to: ['all'] } },
   ],
   ...standardDuration,
   link: (params, from, to) => (selectsLink(params, from, to) ? { partitioned: true } : null),

@@ -19,8 +19,8 @@ export const reorder = {
   },
   sentenceValues: () => ({ waitMs: REORDER_WAIT_MS_MAX }),
   presets: [
-    { id: 'swap', params: { ...ALL_LINKS, share: 25, gap: 1 } },
-    { id: 'farBehind', params: { ...ALL_LINKS, share: 20, gap: 3 } },
+    { id: 'swap', params: { ...ALL_LINKS, share: 50, gap: 1 } },
+    { id: 'farBehind', params: { ...ALL_LINKS, share: 40, gap: 3 } },
   ],
   ...standardDuration,
   link: (params, from, to) =>

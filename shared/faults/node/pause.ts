@@ -10,7 +10,9 @@ export const pause = {
   fields: nodeFields,
   presets: [
     { id: 'garbageCollection', params: { nodes: ['leader'] }, durationMs: 45_000 },
-    { id: 'stall', params: { nodes: ['any'] }, durationMs: 10_000 },
+    { id: 'holder', params: { nodes: ['holder'] }, durationMs: 45_000 },
+    { id: 'bank', params: { nodes: ['bank'] }, durationMs: 30_000 },
+    { id: 'stall', params: { nodes: ['any'] }, durationMs: 8_000 },
   ],
   defaultDurationMs: 30_000,
   durationMsMax: PAUSE_MS_MAX,

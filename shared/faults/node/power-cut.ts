@@ -6,7 +6,7 @@ export const powerCut = {
   fields: nodeFields,
   presets: [
     { id: 'leader', params: { nodes: ['leader'] } },
-    { id: 'all', params: { nodes: ['all'] } },
+    { id: 'all', params: { nodes: ['all'] }, durationMs: 10_000 },
   ],
   defaultDurationMs: 20_000,
   durationMsMax: 30_000,

@@ -9,7 +9,7 @@ export const slowNode = {
   fields: { ...nodeFields, workMs: integerField('ms', 100, 20_000, 3_000, 100) },
   presets: [
     { id: 'leader', params: { nodes: ['leader'], workMs: 3_000 } },
-    { id: 'overloaded', params: { nodes: ['any'], workMs: 8_000 } },
+    { id: 'overloaded', params: { nodes: ['any'], workMs: 15_000 }, durationMs: 60_000 },
   ],
   ...standardDuration,
   node: (params, node) => (includesNode(params['nodes'], node) ? { workMs: intParam(params, 'workMs') } : null),

@@ -80,7 +80,7 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
       adversary,
       randomLimits: { duplicate: DEFAULT_FAULT_LIMITS.duplicate },
       allowsClockFaults: false,
-      suggested: ['duplicate', 'reorder', 'latency'],
+      suggested: ['duplicate/everywhere', 'reorder/swap', 'reorder/farBehind', 'latency/everywhere'],
     },
     scoring: {
       centralMistakes: ['againstMajority'],

@@ -63,7 +63,14 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       adversary,
       randomLimits: DEFAULT_FAULT_LIMITS,
       allowsClockFaults: false,
-      suggested: ['one-way', 'pause', 'duplicate'],
+      suggested: [
+        'one-way/cannotSend',
+        'one-way/cannotReceive',
+        
+        'pause/garbageCollection',
+        'pause/stall',
+        'duplicate/everywhere',
+      ],
     },
     scoring: {
       centralMistakes: ['unconfirmedBalance'],

@@ -38,7 +38,7 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,
-      suggested: ['duplicate', 'reorder', 'clock-bump'],
+      suggested: ['duplicate/everywhere', 'reorder/swap', 'reorder/farBehind', 'clock-bump/ahead', 'clock-bump/back'],
     },
     scoring: {
       centralMistakes: ['droppedNewTag'],

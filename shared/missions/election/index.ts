@@ -43,7 +43,18 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       },
       // Leases are safe only if all clocks run at the same rate.
       allowsClockFaults: false,
-      suggested: ['pause', 'one-way', 'power-cut'],
+      suggested: [
+        'pause/garbageCollection',
+        'pause/stall',
+        'latency/slowNotDead',
+        'one-way/cannotSend',
+        'one-way/cannotReceive',
+        'one-way/oneLink',
+        'link/leader',
+        'power-cut/leader',
+        'power-cut/all',
+      ],
+      buttonParams: { loss: { share: 70 } },
       leaderTracker,
     },
     scoring: {

@@ -41,7 +41,8 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
       randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
       // A fast clock would shorten the bank's service time.
       allowsClockFaults: false,
-      suggested: ['duplicate', 'one-way', 'slow-node'],
+      suggested: ['duplicate/everywhere', 'one-way/bank', 'pause/bank'],
+      buttonParams: { crash: { nodes: ['bank'] } },
     },
     scoring: {
       centralMistakes: ['newKey', 'missedDuplicate'],

@@ -56,7 +56,16 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       adversary,
       randomLimits,
       allowsClockFaults: false,
-      suggested: ['pause', 'slow-node', 'one-way'],
+      suggested: [
+        'pause/garbageCollection',
+        'pause/stall',
+        'latency/slowNotDead',
+        'one-way/cannotSend',
+        'one-way/cannotReceive',
+        'one-way/oneLink',
+        'bridge/leader',
+        'flapping/slow',
+      ],
     },
     scoring: {
       centralMistakes: ['hastySuspicion', 'missedSuspicion', 'staleTrust'],

@@ -57,7 +57,14 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       randomLimits: DEFAULT_FAULT_LIMITS,
       // A node with a faulty clock could not meet its deadlines.
       allowsClockFaults: false,
-      suggested: ['slow-node', 'pause', 'latency'],
+      suggested: [
+        'slow-node/overloaded',
+        'pause/garbageCollection',
+        'latency/slowNotDead',
+        'latency/everywhere',
+        'latency/heavyTail',
+        'latency/bursts',
+      ],
     },
     scoring: {
       centralMistakes: ['missedHedge'],

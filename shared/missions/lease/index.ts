@@ -1,6 +1,7 @@
 // The mission `lease`: a distributed lock with leases and fencing tokens. Start reading at protocol.ts.
 
 import { texts as kitTexts } from '#text/missions/kit'
+import type { FactOf } from '../../sim/model/facts.ts'
 import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/lease'
 import type { LeaseText } from '#text/missions/lease'
@@ -28,6 +29,8 @@ import { workload } from './workload.ts'
 
 interface LockTrackerState {
   holder: NodeId | null
+  /** The worker that was granted the lock and has not released it, followed by those that wait for it. */
+  queue: NodeId[]
   isWorking: boolean
   hasCheckedLease: boolean
   /** The number of holders that have been paused while they were working. */
@@ -38,6 +41,12 @@ interface LockTrackerState {
   /** The workers that have begun a batch manually, and so must be played by students. */
   students: { [node: NodeId]: true }
   everPaused: { [node: NodeId]: true }
+}
+
+function queueAfter(queue: NodeId[], { node, to, body }: FactOf<'sent'>): NodeId[] {
+  if (body.kind === 'granted') return [to, ...queue.slice(1).filter(other => other !== to)]
+  if (body.kind === 'release') return queue.filter(other => other !== node)
+  return body.kind === 'queued' && !queue.includes(to) ? [...queue, to] : queue
 }
 
 /** Students first see the lock work. From then on, the file also has a write that a stale one can erase. */
@@ -51,6 +60,7 @@ const WRITES_BEFORE_FAULTS = 2
 const lockTracker: LockTracker = {
   init: (): LockTrackerState => ({
     holder: null,
+    queue: [],
     isWorking: false,
     hasCheckedLease: false,
     pauseCount: 0,
@@ -60,6 +70,7 @@ const lockTracker: LockTracker = {
     everPaused: {},
   }),
   fold(state: LockTrackerState, fact) {
+    if (fact.kind === 'sent') state.queue = queueAfter(state.queue, fact)
     if (fact.kind === 'paused') state.isRecovering = true
     if (fact.kind === 'replied' && fact.reply.kind === 'incremented') state.isRecovering = false
     if (fact.kind === 'seat-changed') delete state.students[fact.node]
@@ -79,6 +90,7 @@ const lockTracker: LockTracker = {
     state.isWorking = state.pauseCount === 1 ? state.hasCheckedLease : action.kind === 'begin-batch'
   },
   holder: ({ holder }: LockTrackerState) => holder,
+  grantee: ({ queue }: LockTrackerState) => queue[0] ?? null,
   hasCheckedLease: ({ hasCheckedLease }: LockTrackerState) => hasCheckedLease,
   isInCriticalSection({ holder, isWorking, isRecovering, acceptedWriteCount, students, everPaused }: LockTrackerState) {
     const neverPaused = Object.keys(students).filter(node => everPaused[node] === undefined)
@@ -111,7 +123,8 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
       // Random drifts stay well within the bound that leases assume. Only an instructor exceeds it.
       randomLimits: { ...DEFAULT_FAULT_LIMITS, 'clock-drift': { params: { msPerSecond: [-20, 20] } } },
       allowsClockFaults: true,
-      suggested: ['pause', 'clock-bump', 'clock-drift'],
+      suggested: ['pause/holder', 'one-way/holder', 'duplicate/everywhere'],
+      buttonParams: { loss: { share: 70 }, crash: { nodes: ['holder'] } },
       lockTracker,
     },
     scoring: {

@@ -39,7 +39,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
       adversary,
       randomLimits,
       allowsClockFaults: true,
-      suggested: ['reorder', 'duplicate', 'clock-bump'],
+      suggested: ['reorder/swap', 'reorder/farBehind', 'duplicate/everywhere', 'clock-bump/ahead', 'clock-bump/back'],
     },
     scoring: {
       centralMistakes: ['falseOrder', 'earlyDelivery'],

@@ -38,7 +38,14 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,
-      suggested: ['power-cut', 'duplicate', 'one-way'],
+      suggested: [
+        'power-cut/leader',
+        'power-cut/all',
+        'duplicate/everywhere',
+        'one-way/cannotSend',
+        'one-way/cannotReceive',
+        'one-way/oneLink',
+      ],
     },
     scoring: {
       centralMistakes: ['ignoredReport'],

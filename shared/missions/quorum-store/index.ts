@@ -61,7 +61,14 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,
-      suggested: ['one-way', 'slow-node', 'power-cut'],
+      suggested: [
+        'one-way/cannotSend',
+        'one-way/cannotReceive',
+        'one-way/oneLink',
+        'slow-node/overloaded',
+        'power-cut/leader',
+        'power-cut/all',
+      ],
     },
     scoring: {
       centralMistakes: ['noWriteBack', 'earlyAck', 'earlyRead'],

@@ -38,7 +38,8 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
       randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
       // Service time is measured on the node's clock, so a fast clock would raise the node's throughput.
       allowsClockFaults: false,
-      suggested: ['slow-node', 'duplicate', 'pause'],
+      suggested: ['slow-node/overloaded', 'duplicate/everywhere', 'pause/garbageCollection'],
+      buttonParams: { latency: { extraMs: 10_000 } },
     },
     scoring: {
       centralMistakes: ['staleInstall'],

@@ -63,7 +63,8 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
       adversary,
       randomLimits,
       allowsClockFaults: true,
-      suggested: ['clock-drift', 'clock-bump', 'one-way', 'pause'],
+      suggested: ['clock-drift/fast', 'clock-drift/slow', 'clock-bump/half', 'one-way/timeMasters'],
+      buttonParams: { loss: { share: 80 }, crash: { nodes: ['bot-only'] } },
     },
     scoring: {
       centralMistakes: ['earlyCommit'],

@@ -1,6 +1,7 @@
 // What playing a protocol in a class adds to its model (mission-model.ts): text, buttons, a judge, metrics, screens
 // and a lesson. See docs/contributors/writing-a-mission.md.
 
+import type { FaultParams } from './fault.ts'
 import type { Counterfactual, Lesson, NodeBadge, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
@@ -112,8 +113,10 @@ export interface Protocol<S extends MissionTypes = MissionTypes> extends Protoco
 /** The faults that a round injects, and those that an instructor is offered. */
 interface MissionFaults<S extends MissionTypes> extends FaultModel<S> {
   adversary(message: AdversaryContext<S>): AdversaryVerdict
-  /** The three to five fault types that "More faults" offers first. */
+  /** The presets that make a point in this mission, as `TYPE/PRESET`. "More faults" offers their types first. */
   suggested: readonly string[]
+  /** The parameters in which the fault bar's buttons differ from those of other missions, by type. */
+  buttonParams?: { readonly [type: string]: FaultParams }
 }
 
 /** What is checked and measured in a round. */

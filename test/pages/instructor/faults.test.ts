@@ -184,6 +184,24 @@ describe('injecting faults', () => {
       .toEqual([['duplicate', 'crash'], ['crash']])
   })
 
+  test('starts a bridge from its form, with the node that the instructor chose', async () => {
+    const { view, instructor } = await openFaults()
+    await openFault(view, 'bridge')
+    await view.select(faultText.types.bridge.fields.bridge, 'any-other')
+    await view.select(faultText.types.bridge.fields.side, 'leader')
+    await view.click('button', viewText.faults.start, '.palette-start')
+    await expect
+      .poll(() => startedFaults(instructor, 0))
+      .toMatchObject([{ type: 'bridge', params: { bridge: expect.stringMatching(/^[B-E]$/), side: ['A'] } }])
+  })
+
+  test('crashes the bank in Retries, and another node while the bank is down', async () => {
+    const { view, instructor } = await openPausedRound(site, 0, 'exactly-once')
+    for (const target of ['bank', 'node'])
+      await view.user.click(await view.find('.quick-fault', viewText.faults.quick.crash({ target, ms: 30_000 })))
+    await expect.poll(() => new Set(startedFaults(instructor, 0).flatMap(({ nodes }) => nodes)).size).toBe(2)
+  })
+
   test('disables clock faults, with a reason, in a mission that does not allow them', { tags: 'slow' }, async () => {
     const { view } = await openFaults()
     for (const type of ['clock-bump', 'clock-drift']) {

@@ -17,7 +17,9 @@ const partitioned = (side: string): Changes => ({
   faults: [{ type: 'partition', params: { side: [...side] }, phase: 0 }],
 })
 const crashed = (type: string, node: string): Changes => ({ faults: [{ type, params: { nodes: [node] }, phase: 0 }] })
-const holding = (node: string): Changes => ({ holder: { node, isInCriticalSection: true, hasCheckedLease: false } })
+const holding = (node: string): Changes => ({
+  holder: { node, grantee: node, isInCriticalSection: true, hasCheckedLease: false },
+})
 const leaderInMinority = { ...partitioned('AB'), leaders: ['A'] }
 const leaderInMajority = { ...partitioned('AB'), leaders: ['D'] }
 
@@ -27,6 +29,8 @@ describe('resolveAlike', () => {
     ['the leader for the leader', 'A', { leaders: ['A'] }, { leaders: ['D'] }, 'D'],
     ['a follower for a follower', 'D', { leaders: ['A'] }, { leaders: ['D'] }, 'A'],
     ['the lock holder for the lock holder', 'C', holding('C'), holding('E'), 'E'],
+    ['the lock holder of each cluster, if the fault asks for it', 'holder', holding('C'), holding('E'), 'E'],
+    ['a role, if the fault asks for it', 'bank', { roles: { C: 'bank' } }, { roles: { B: 'bank' } }, 'B'],
     ['the same role', 'A', { roles: { A: 'bank' } }, { roles: { B: 'bank' } }, 'B'],
     ['a running node for a running one', 'B', crashed('crash', 'A'), crashed('power-cut', 'B'), 'A'],
     ['the minority, whichever side the partition names', 'A', partitioned('A'), partitioned('ABCD'), 'E'],
@@ -70,6 +74,14 @@ describe('resolveAlike', () => {
 
     test("finds the only student of a cluster other than the instructor's", () => {
       expect(sidesOf({ leaders: ['A'], students: ['E'] }, { leaders: ['B'], students: [...'ABC'] })).toEqual(['AE'])
+    })
+
+    test('cuts off the lock holder', () => {
+      expect(sidesOf(holding('C'))).toEqual(['AC', 'BC', 'CD', 'CE'])
+    })
+
+    test('cuts off no bot-only node', () => {
+      expect(sidesOf({ botOnlyNodes: 2 })).toEqual(['A', 'B', 'C'])
     })
 
     test('prefers neither of two students', () => {

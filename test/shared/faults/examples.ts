@@ -11,11 +11,6 @@ const WITHOUT_PRESETS: { readonly [type: string]: readonly FaultParams[] } = {
     { side: ['leaders-minority'] },
     { side: ['leaders-majority'] },
   ],
-  flapping: [
-    { side: ['leader'], everyMs: 5_000 },
-    { side: ['half'], everyMs: 8_000 },
-  ],
-  bridge: [{ bridge: 'leader', side: ['half-of-others'] }],
   ring: [{}],
   'burst-loss': [
     { ...ALL_LINKS, p: 5, r: 20, lossBad: 100, lossGood: 0 },

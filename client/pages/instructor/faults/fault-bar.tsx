@@ -2,23 +2,21 @@ import { useRef } from 'preact/hooks'
 import { findRepeated, isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import { faultLabel, faultTitle } from '#shared/describe/faults.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
-import { ALL_LINKS } from '#shared/faults/common.ts'
+import { intParam, toNodeList } from '#shared/faults/common.ts'
+import { faults as faultDefinitions } from '#shared/faults/index.ts'
+import { buttonFaults, suggestedPresets } from '#shared/faults/suggested.ts'
+import type { SuggestedFault } from '#shared/faults/suggested.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { Button, Icon, SelectField } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { requireRound, subscribeToClusters } from '../state/session.ts'
-import type { ClusterProps } from '../state/session.ts'
+import type { ClusterProps, InstructorSession } from '../state/session.ts'
 import {
-  DELAY_MS,
-  delayOn,
-  dropOn,
-  nodeFault,
   NETWORK_DURATIONS_MS,
   networkDurationMs,
   healAll,
-  partitionOf,
   pickRunningNode,
   resolveParams,
   runningFaultsOf,
@@ -37,8 +35,6 @@ import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.faults
 
-const DROP_PERCENT = 30
-
 /** Says what a press does to the same fault if it is already running in the cluster. Returns null if it is not. */
 function describeRepeat(cluster: ObservedCluster, { type, params, durationMs }: FaultRequest): string | null {
   const fault = faults[type]
@@ -49,27 +45,39 @@ function describeRepeat(cluster: ObservedCluster, { type, params, durationMs }: 
   return durationMs === null ? texts.quick.hold : texts.quick.extend({ ms: durationMs })
 }
 
-/** The faults that take one click. In a mission without a leader, a random node takes the leader's place. */
-export function quickFaultsFor(cluster: ObservedCluster) {
-  const network = [
-    { request: partitionOf(['leaders-minority']), description: texts.quick.partition },
-    { request: dropOn(ALL_LINKS, DROP_PERCENT), description: texts.quick.drop({ percent: DROP_PERCENT }) },
-    { request: delayOn(ALL_LINKS), description: texts.quick.delay({ ms: DELAY_MS }) },
-  ]
+interface QuickFault {
+  request: FaultRequest
+  description: string
+}
+
+function networkButton(cluster: ObservedCluster, { type, params }: SuggestedFault): QuickFault {
+  const request = { type, params, durationMs: networkDurationMs.value }
+  const hints: { readonly [type: string]: string } = {
+    loss: texts.quick.drop({ percent: intParam(params, 'share') }),
+    latency: texts.quick.delay({ ms: intParam(params, 'extraMs') }),
+  }
+  return { request, description: describeRepeat(cluster, request) ?? hints[type] ?? texts.quick.partition }
+}
+
+/** Crashes the nodes that the mission aims at, such as the bank. While they are down, it takes one that still runs. */
+function crashButton(cluster: ObservedCluster, { type, params, durationMs }: SuggestedFault): QuickFault {
+  const [aim = ''] = toNodeList(params['nodes'])
+  const aimed = toNodeList(resolveParams(cluster, faultDefinitions.crash, params)['nodes'])
+  const isAimed = aim !== 'leader' && aimed.every(node => cluster.observer.isRunning(node))
   // Named by its letter, so that every cluster loses a node on this side of a partition, wherever its leader is.
   const node = pickRunningNode(cluster)
-  const crash = nodeFault('crash', node)
-  return [
-    ...network.map(({ request, description }) => ({
-      request,
-      description: describeRepeat(cluster, request) ?? description,
-    })),
-    {
-      request: crash,
-      description: texts.quick.crash({ ms: crash.durationMs, isLeader: cluster.leaders().includes(node) }),
-    },
-  ]
+  const fallback = cluster.leaders().includes(node) ? 'leader' : 'node'
+  return {
+    request: { type, params: isAimed ? params : { nodes: [node] }, durationMs },
+    description: texts.quick.crash({ ms: durationMs, target: isAimed ? aim.replace('bot-only', 'masters') : fallback }),
+  }
 }
+
+/** Returns the faults that take one click. In a mission without a leader, a random node takes the leader's place. */
+export const quickFaultsFor = (session: InstructorSession, cluster: ObservedCluster): QuickFault[] =>
+  buttonFaults(requireRound(session).mission).map(fault =>
+    fault.type === 'crash' ? crashButton(cluster, fault) : networkButton(cluster, fault),
+  )
 
 interface FaultBarProps extends ClusterProps {
   /** Whether More faults is open. */
@@ -106,7 +114,7 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
         <NextPresetFault session={session} lobby={lobby} cluster={cluster} />
       </div>
       <div class="fault-bar-buttons">
-        {quickFaultsFor(cluster).map(({ description, request }) => (
+        {quickFaultsFor(session, cluster).map(({ description, request }) => (
           <button
             type="button"
             key={request.type}
@@ -178,7 +186,7 @@ interface MoreFaultsProps {
 export function MoreFaults({ mission, onChoose }: MoreFaultsProps) {
   const panel = useRef<HTMLElement>(null)
   useKeyboardFocus(panel, '.fault-key')
-  const { suggested } = mission.faults
+  const suggested = [...new Set(suggestedPresets(mission).map(({ type }) => type))]
   const others = Object.values(faults).filter(({ type }) => !suggested.includes(type))
   const renderButton = (type: string) => {
     const fault = faults[type]

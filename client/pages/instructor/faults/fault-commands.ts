@@ -6,6 +6,7 @@ import { isManualFault, isPlannedAdversary } from '#shared/chaos/manual-faults.t
 import { createTargetContext } from '#shared/chaos/selectors.ts'
 import { labelledFaults as faults } from '#shared/describe/faults.ts'
 import { faults as faultDefinitions } from '#shared/faults/index.ts'
+import { DELAY_PARAMS, NETWORK_DURATION_MS } from '#shared/faults/suggested.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
@@ -21,7 +22,7 @@ export const targetsAllClusters = signal(true)
 /** The durations that the fault bar offers for a network fault, in simulated ms. Null means until healed. */
 export const NETWORK_DURATIONS_MS = [15_000, 30_000, 60_000, 120_000, null] as const
 /** How long every network fault lasts that the instructor starts, from a button, the stage or a form. */
-export const networkDurationMs = signal<SimMs | null>(60_000)
+export const networkDurationMs = signal<SimMs | null>(NETWORK_DURATION_MS)
 /** The nodes and links to highlight on the stage, such as the targets of a previewed fault. */
 export const stageHighlight = signal<FaultPreview | null>(null)
 
@@ -59,7 +60,7 @@ export function describeTargetOfNodes(session: InstructorSession, selected: Obse
 /** Resolves the node selectors in a fault's parameters, as the server would if the fault started now. */
 export function resolveParams(cluster: ObservedCluster, fault: Fault, params: FaultParams): FaultParams {
   const leaders = cluster.hasLeaderRole ? cluster.leaders() : null
-  const context = createTargetContext(cluster.nodes, leaders, selectorSeed.value)
+  const context = createTargetContext(cluster.nodes, leaders, selectorSeed.value, cluster.specialNodes())
   return resolveFormValues(fault, params, context)
 }
 
@@ -128,9 +129,7 @@ export async function dropMessage(session: InstructorSession, cluster: ObservedC
     session.showNotice(texts.stage.dropped({ from, to, cluster: cluster.name }))
 }
 
-// The faults of the four buttons and of the stage, which have no settings. Nodes are ids or selectors.
-
-export const DELAY_MS = 5_000
+// The faults of the stage, which have no settings.
 
 type Nodes = readonly string[]
 type Links = { from: Nodes; to: Nodes }
@@ -140,18 +139,18 @@ export const partitionOf = (side: Nodes): FaultRequest => ({
   params: { side },
   durationMs: networkDurationMs.value,
 })
-export const dropOn = (links: Links, percent: number): FaultRequest => ({
+export const dropOn = (links: Links): FaultRequest => ({
   type: 'loss',
-  params: { ...links, share: percent },
+  params: { ...links, share: 100 },
   durationMs: networkDurationMs.value,
 })
 export const delayOn = (links: Links): FaultRequest => ({
   type: 'latency',
-  params: { ...links, extraMs: DELAY_MS, spreadMs: 0, share: 100, shape: 'constant', correlation: 0 },
+  params: { ...links, ...DELAY_PARAMS },
   durationMs: networkDurationMs.value,
 })
 /** Stops a node for as long as the fault allows. */
-export const nodeFault = (type: 'crash' | 'pause', node: string): FaultRequest & { durationMs: SimMs } => ({
+export const nodeFault = (type: 'crash' | 'pause', node: string): FaultRequest => ({
   type,
   params: { nodes: [node] },
   durationMs: faultDefinitions[type].durationMsMax,

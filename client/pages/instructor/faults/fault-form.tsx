@@ -45,15 +45,17 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
   subscribeToClusters(session)
   const [hoveredPreset, setHoveredPreset] = useState<number | null>(null)
   const settings = requireRound(session).faultSettings
-  const current = settings.value[type] ?? { values: defaultFormValues(fault), durationMs: fault.defaultDurationMs }
+  const presets = presetsFor(fault, mission)
+  const current = settings.value[type] ?? {
+    values: defaultFormValues(fault, presets),
+    durationMs: fault.defaultDurationMs,
+  }
   const { values } = current
   const isNetworkFault = fault.link !== undefined
   const durationMs = isNetworkFault ? networkDurationMs.value : current.durationMs
   const change = (changes: Partial<typeof current>): void => {
     settings.value = { ...settings.value, [type]: { ...current, ...changes } }
   }
-  const isLeaderless = mission.faults.leaderTracker === undefined
-  const presets = presetsFor(fault, isLeaderless)
   const preset = hoveredPreset === null ? undefined : presets[hoveredPreset]
   const preview = previewFault(fault, resolveParams(cluster, fault, preset?.params ?? values), cluster.nodes, mission)
   const refusalOf = (params: FaultParams): string | null =>
@@ -120,7 +122,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
             field={field}
             value={values[name] ?? ''}
             nodes={cluster.nodes}
-            isLeaderless={isLeaderless}
+            mission={mission}
             resolved={[resolveParams(cluster, fault, values)[name] ?? []]
               .flat()
               .filter(item => typeof item === 'string')}

@@ -28,7 +28,7 @@ export function ClusterControls({ session, lobby }: SessionProps) {
   return (
     <>
       <div class="one-screen-faults" role="group" aria-label={texts.faults.head}>
-        {quickFaultsFor(cluster).map(({ request, description }) => (
+        {quickFaultsFor(session, cluster).map(({ request, description }) => (
           <Button
             key={request.type}
             kind="quiet"

@@ -1,6 +1,7 @@
 // The menu that opens at a node or a link of the stage. One more click starts a fault there.
 
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import { DELAY_PARAMS } from '#shared/faults/suggested.ts'
 import type { ComponentChildren } from 'preact'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { Icon } from '../../../components/index.ts'
@@ -8,14 +9,7 @@ import { arrowDirectionOf } from '../../../model/read-key.ts'
 import type { Point, StageTarget } from '../../../phaser/scene.ts'
 import { texts as all } from '#text/instructor-view'
 import { manageStudent } from '../students/students-dialog.tsx'
-import {
-  DELAY_MS,
-  delayOn,
-  describeTargetOfNodes,
-  dropOn,
-  networkDurationMs,
-  nodeFault,
-} from '../faults/fault-commands.ts'
+import { delayOn, describeTargetOfNodes, dropOn, networkDurationMs, nodeFault } from '../faults/fault-commands.ts'
 import { describeDuration } from '../../../model/faults/form.ts'
 import type { FaultRequest } from '../faults/fault-commands.ts'
 import type { ClusterProps } from '../state/session.ts'
@@ -145,8 +139,8 @@ function LinkItems({ nodes, onStart }: Pick<StageMenuProps, 'onStart'> & { nodes
   )
   return (
     <>
-      {renderRow('loss', texts.drop, links => dropOn(links, 100))}
-      {renderRow('latency', texts.delay({ ms: DELAY_MS }), delayOn)}
+      {renderRow('loss', texts.drop, dropOn)}
+      {renderRow('latency', texts.delay({ ms: DELAY_PARAMS.extraMs }), delayOn)}
     </>
   )
 }

@@ -1,4 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
+import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
+import { lease } from '#shared/missions/lease/index.ts'
 import { createTargetContext, dependsOnLeader } from '#shared/chaos/selectors.ts'
 import { createClusterClock, EXTRAPOLATION_MS_MAX } from '#client/model/cluster/cluster-clock.ts'
 import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
@@ -11,6 +13,7 @@ import {
   allowedDurations,
   resolveFormValues,
   presetsFor,
+  targetSelectorsFor,
   defaultFormValues,
   disallowedReason,
   previewFault,
@@ -472,6 +475,18 @@ describe('fault form', () => {
       'Of the messages from A to B and C, 10% are dropped.',
     )
   })
+  test('does not call the reverse direction open if a node is at both ends of a one-way partition', () => {
+    expect(describeFault('one-way', { from: ['A', 'B'], to: ['A', 'B'] })).toBe('Nothing from A and B reaches A and B.')
+  })
+  test('offers only the suggested presets of a suggested fault, and starts the form from their nodes', () => {
+    const presets = presetsFor(faultOf('pause'), lease)
+    expect(presets.map(({ id }) => id)).toEqual(['holder'])
+    expect(defaultFormValues(faultOf('pause'), presets)).toEqual({ nodes: ['holder'] })
+  })
+  test('offers a role, in a preset or as a target, only in a mission that has it', () => {
+    expect(presetsFor(faultOf('pause'), replicatedLog).map(({ id }) => id)).toEqual(['garbageCollection', 'stall'])
+    expect([lease, election].map(mission => targetSelectorsFor(mission).includes('holder'))).toEqual([true, false])
+  })
   test('depends on the leader only when a selector refers to it', () => {
     const leaderPresets = Object.entries(labelledFaults).flatMap(([type, fault]) =>
       fault.presets.filter(({ params }) => dependsOnLeader(fault, params, ids)).map(({ title }) => `${type}: ${title}`),
@@ -486,10 +501,12 @@ describe('fault form', () => {
     'leaderless missions have presets for every fault, none mentioning the leader: %s',
     (_, registry) => {
       const titles = (isLeaderless: boolean): string[] =>
-        Object.values(registry).flatMap(fault => presetsFor(fault, isLeaderless).map(({ title }) => title))
+        Object.values(registry).flatMap(fault =>
+          presetsFor(fault, isLeaderless ? lease : election).map(({ title }) => title),
+        )
       expect(titles(false).filter(title => /leader|líder/i.test(title)).length).toBeGreaterThan(5)
       expect(titles(true).filter(title => /leader|líder/i.test(title))).toEqual([])
-      for (const fault of Object.values(registry)) expect(presetsFor(fault, true).length).toBeGreaterThan(0)
+      for (const fault of Object.values(registry)) expect(presetsFor(fault, lease).length).toBeGreaterThan(0)
     },
   )
 })

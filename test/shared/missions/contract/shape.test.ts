@@ -12,8 +12,7 @@ import type { ActionSpec } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
-import { labelledFaults } from '#shared/describe/faults.ts'
-import { disallowedReason } from '#client/model/faults/form.ts'
+import { suggestedPresets } from '#shared/faults/suggested.ts'
 import { testPlanOf } from '../test-plans.ts'
 
 const countTokens = (text: string): number => text.split(/\s+/).filter(token => token !== '').length
@@ -31,10 +30,8 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     expect(Number.isInteger(mission.version) && mission.version >= 1).toBe(true)
   })
 
-  test('suggests three to five faults, and allows them', () => {
-    const { suggested } = mission.faults
-    expect(new Set(suggested).size).toBeOneOf([3, 4, 5])
-    for (const type of suggested) expect(disallowedReason(labelledFaults[type]!, mission), type).toBeNull()
+  test('suggests three to five types of fault', () => {
+    expect(new Set(suggestedPresets(mission).map(({ type }) => type)).size).toBeOneOf([3, 4, 5])
   })
 
   test('has a brief, a rule card, three questions and a glossary', () => {
