@@ -35,6 +35,7 @@ const TUNING_BENCHMARKS = [
   'solo',
   'stages',
   'scores',
+  'presses',
 ]
 const UNTUNED_FIRST_SEED = 9_001
 
