@@ -47,7 +47,7 @@ export function createBotRecord(setup: BotSetup, clusterName: string): ClassReco
     // A stage's clients are written for its plans, and miss other faults: Raft's never read at a partitioned leader.
     setup: {
       ...record.setup,
-      stage: faults === 'mission' ? 'guided' : outageOf(setup)?.stage,
+      stage: setup.stage ?? (faults === 'mission' ? 'guided' : outageOf(setup)?.stage),
       clusterSize,
       minutes: botMinutes(mission, position),
       chosen,

@@ -9,6 +9,7 @@ import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
 import { sameJson } from '../util/json.ts'
+import type { Stage } from '../sim/model/types.ts'
 import { clusterSizeRange } from './cluster-size.ts'
 import { ROUND_MINUTES_DEFAULT } from './round-length.ts'
 
@@ -30,6 +31,8 @@ export interface BotSetup {
   nodes?: number | undefined
   /** The start position. Default: the misconception's, if it needs one. */
   position?: string | undefined
+  /** The stage whose clients the bots serve, if they rehearse a class's round. It is never stored. */
+  stage?: Stage | undefined
 }
 
 export const DEFAULT_BOT_SETUP: BotSetup = { missionId: 'replicated-log', faults: 'mission' }

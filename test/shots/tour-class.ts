@@ -194,6 +194,7 @@ async function tourDebrief(tour: ClassTour): Promise<void> {
   await command({ kind: 'dismiss' })
   await command({ kind: 'session', plan: null })
   await stop('instructor', 'home', '.past-round')
+  await tourEditor(tour)
   await command({ kind: 'session', plan: firstLesson })
   await command({ kind: 'session-go', step: 1, cue: 0 })
   await stop('instructor', 'puzzle', '.puzzle-solution')
@@ -201,6 +202,16 @@ async function tourDebrief(tour: ClassTour): Promise<void> {
   await stop('instructor', 'lesson', '.between-rounds')
   await command({ kind: 'session-go', step: 8, cue: 0 })
   for (const role of ['student', 'projector'] as const) await stop(role, 'news', '.stage-news')
+}
+
+/** Goes from the class home to a new lesson, and to the bots that rehearse its round. */
+async function tourEditor({ view, stop }: ClassTour): Promise<void> {
+  const { titles, rehearsal } = lessonTextIn('es')
+  await view.getByRole('button', { name: titles.own }).click()
+  await stop('instructor', 'new-lesson', '.plan-halves')
+  await view.getByRole('button', { name: rehearsal.open }).click()
+  await stop('instructor', 'rehearsal', '.rehearsal .fault-bar')
+  for (const name of ['rehearsal', 'plans']) await view.locator(`[data-dialog="${name}"] .sheet-close`).first().click()
 }
 
 async function tourChallenge({ students, command, stop, stopInLight }: ClassTour): Promise<void> {

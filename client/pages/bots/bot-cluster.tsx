@@ -150,11 +150,8 @@ export function RunControls({ bots, session, lobby, status }: RunProps) {
 
 /** The lists of the set-up, the stage, the fault buttons and the safety panel. */
 export function RunColumns({ setup, onChange, ...run }: SetupChoice & RunProps) {
-  const { session, lobby, cluster, status } = run
+  const { session, status } = run
   const { mission } = requireRound(session)
-  const tools = useTool(run)
-  const columnProps = { session, lobby, cluster, mission, ...tools }
-  const isViewingNode = tools.tool?.kind === 'node-view'
   // While another mission loads, the lists stay those of the running one.
   const chosenMission = getMissionIfLoaded(setup.missionId)
   const fields = chosenMission === null ? { mission, setup: status.setup } : { mission: chosenMission, setup }
@@ -165,8 +162,23 @@ export function RunColumns({ setup, onChange, ...run }: SetupChoice & RunProps) 
         <p role="status">{describeRuns(mission, status)}</p>
         <CureButton {...fields} onChange={onChange} />
       </div>
+      <RunCluster {...run}>
+        <FaultFields {...fields} onChange={onChange} />
+      </RunCluster>
+    </>
+  )
+}
+
+/** The stage, the fault buttons and the safety panel. `children` form a column before them. */
+export function RunCluster({ children, ...run }: RunProps & { children?: ComponentChildren }) {
+  const { session, lobby, cluster } = run
+  const tools = useTool(run)
+  const columnProps = { session, lobby, cluster, mission: requireRound(session).mission, ...tools }
+  const isViewingNode = tools.tool?.kind === 'node-view'
+  return (
+    <>
       <div class={isViewingNode ? 'frame-columns instructor-view is-node-view' : 'frame-columns instructor-view'}>
-        {!isViewingNode && <FaultFields {...fields} onChange={onChange} />}
+        {!isViewingNode && children}
         <CentreColumn
           {...columnProps}
           botLabels={{ status: <RunStatus {...run} />, markOf: node => describeMarks(run, node) || null }}

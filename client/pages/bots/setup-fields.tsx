@@ -45,14 +45,16 @@ function mend(mission: Mission, setup: BotSetup): BotSetup {
   return field === 'chosen' || field === 'believer' ? mend(mission, { ...setup, [field]: undefined }) : setup
 }
 
+/** Names a misconception by its id, or the correct rules for null. */
+export function describeBelief({ protocol }: Mission, id: string | null): string {
+  const statement = protocol.misconceptions[id ?? '']?.statement
+  return statement === undefined ? texts.correctRules : texts.misconception({ statement })
+}
+
 /** The lists of the mission, the belief and the cluster. */
 export function ClusterFields({ mission, setup, onChange }: BotSetupFieldsProps) {
   const { misconceptions } = mission.protocol
   const { rules = null, believer, nodes, position } = completeBotSetup(mission, setup)
-  const describeBelief = (id: string | null): string => {
-    const statement = misconceptions[id ?? '']?.statement
-    return statement === undefined ? texts.correctRules : texts.misconception({ statement })
-  }
   const needsPosition = misconceptions[rules ?? '']?.position !== undefined
   const canChooseBeliever = misconceptions[rules ?? '']?.heldBy === 'one'
   const change = (next: BotSetup): void => onChange(mend(mission, next))
@@ -72,7 +74,7 @@ export function ClusterFields({ mission, setup, onChange }: BotSetupFieldsProps)
         labelClass="bots-belief"
         value={rules}
         options={[null, ...Object.keys(misconceptions)]}
-        nameOf={describeBelief}
+        nameOf={id => describeBelief(mission, id)}
         onChange={id => change(withBelief(mission, setup, id ?? undefined))}
       />
       {canChooseBeliever && (

@@ -17,10 +17,9 @@ import { KeyScope, useKeyActions } from '../../../../keys/bindings.ts'
 import { describeMisfit, editablePlanOf } from '../../../../model/faults/chosen-faults.ts'
 import type { FaultsRound } from '../../../../model/faults/chosen-faults.ts'
 import { runInSlices } from '../../../../model/run-in-slices.ts'
-import { RunControls, useBots } from '../../../bots/bot-cluster.tsx'
+import { RunCluster, RunControls, useBots } from '../../../bots/bot-cluster.tsx'
 import type { RunProps } from '../../../bots/bot-cluster.tsx'
-import { CentreColumn, SideColumn, useTool } from '../../round/cluster-columns.tsx'
-import { SafetyPanel } from '../../round/safety-panel.tsx'
+import { describeBelief } from '../../../bots/setup-fields.tsx'
 import { NextEventButton, pauseAction } from '../../round/time-controls.tsx'
 import { subscribeToClusters } from '../../state/session.ts'
 import { missionName } from '../names.ts'
@@ -31,7 +30,7 @@ const t = texts.rehearsal
 interface RehearsalProps {
   round: FaultsRound
   faults: FaultChoice
-  chosen: BotSetup['chosen']
+  settings: Pick<BotSetup, 'stage' | 'chosen'>
   /** Receives the round's faults with those that were injected by hand. */
   onTake(plan: FaultPlan): void
   onClose(): void
@@ -50,18 +49,17 @@ export function Rehearsal(props: RehearsalProps) {
 }
 
 function RehearsedRound(props: RehearsalProps) {
-  const { round, faults, chosen } = props
+  const { round, faults, settings } = props
   const { mission, nodes, position } = round
   const [rules, setRules] = useState<string | null>(null)
-  const { run, error } = useBots({ missionId: mission.id, rules: rules ?? undefined, faults, chosen, nodes, position })
+  // The mission's plan differs from round to round, so the bots get the steps that this one will have.
+  const played = faults === 'mission' ? { plan: editablePlanOf(faults, round) } : faults
+  const setup = { ...settings, missionId: mission.id, rules: rules ?? undefined, faults: played, nodes, position }
+  const { run, error } = useBots(setup)
   if (run === null) return <p role="status">{error ?? botTexts.starting}</p>
   const { misconceptions } = mission.protocol
   // A belief that needs another start position would rehearse another round.
   const beliefs = Object.keys(misconceptions).filter(id => [undefined, position].includes(misconceptions[id]?.position))
-  const describeBelief = (id: string | null): string => {
-    const statement = misconceptions[id ?? '']?.statement
-    return statement === undefined ? botTexts.correctRules : botTexts.misconception({ statement })
-  }
   return (
     <div class="frame bots rehearsal">
       <div class="bots-fields">
@@ -70,23 +68,13 @@ function RehearsedRound(props: RehearsalProps) {
           labelClass="bots-belief"
           value={rules}
           options={[null, ...beliefs]}
-          nameOf={describeBelief}
+          nameOf={id => describeBelief(mission, id)}
           onChange={setRules}
         />
         <RunControls {...run} />
       </div>
-      <RunCluster {...run} mission={mission} />
+      <RunCluster {...run} />
       <BottomBar {...props} run={run} />
-    </div>
-  )
-}
-
-function RunCluster({ session, lobby, cluster, mission }: RunProps & Pick<FaultsRound, 'mission'>) {
-  const props = { session, lobby, cluster, mission, ...useTool({ session, lobby }) }
-  return (
-    <div class="frame-columns instructor-view">
-      <CentreColumn {...props} botLabels={{ status: null, markOf: () => null }} />
-      <SideColumn {...props} Panel={SafetyPanel} />
     </div>
   )
 }

@@ -233,7 +233,7 @@ function FaultsAndOptions(props: LoadedProps) {
         <Rehearsal
           round={faultsRound}
           faults={faults}
-          chosen={chosen}
+          settings={{ stage: scheduled.setup.stage, chosen }}
           // The plan may name nodes, which a smaller cluster would lack.
           onTake={plan => onChange({ ...round, clusterSize: scheduled.setup.clusterSize, faults: { plan } })}
           onClose={() => setRehearsing(false)}
