@@ -167,7 +167,7 @@ function openLobby(missions: MissionsById, record: ClassRecord, plan: LessonPlan
 /**
  * Replaces the plan of the running session. The position, the played rounds and the shortened steps follow their cues.
  * If the current cue was removed, the position is the closest earlier one that remains. The screens change only if the
- * current cue or the briefed round did.
+ * current cue, the briefed round or the round that the lobby announces did.
  */
 export function editLesson(
   record: ClassRecord,
@@ -202,9 +202,11 @@ export function editLesson(
         missionIdAt(running.plan, running.at),
       isBriefing && [running.plan.mission, roundCueAt(running.plan, nextUnplayedRound(running, running.at))],
     ])
+  const isJoining = record.phase === 'lobby' && cueAt(plan, session.at)?.kind === 'code'
+  const announced = isJoining && shortLessonTopicOf(plan) === null ? openLobby(context.missions, record, plan) : record
   return record.phase === 'round' || onScreens(session) === onScreens(before)
-    ? acceptChange({ ...record, session })
-    : goToCue({ ...withoutPreparedQuestion(record), session }, session.at, context)
+    ? acceptChange({ ...announced, session })
+    : goToCue({ ...withoutPreparedQuestion(announced), session }, session.at, context)
 }
 
 /** Removes the question from all screens if it belongs to the current cue. */

@@ -11,7 +11,7 @@ import { partitionsAndCrash } from '#shared/lesson/plans/ready-faults.ts'
 import { scheduleRounds } from '#shared/lesson/plans/round-setup.ts'
 import { missionIdAt, shortLessonTopicOf } from '#shared/lesson/plans/rounds.ts'
 import { scriptIdAt } from '#shared/lesson/plans/scripts.ts'
-import { beginLesson } from '#shared/lesson/plans/transitions.ts'
+import { beginLesson, editLesson } from '#shared/lesson/plans/transitions.ts'
 import { missionTopics, topics } from '#shared/lesson/topics.ts'
 import { firstMission, missions } from '#shared/missions/index.ts'
 
@@ -58,6 +58,14 @@ describe('a lesson of one’s own', () => {
       { readQuorum: 1 },
       {},
     ])
+  })
+
+  test('announces another mission if its first round is edited while students join', () => {
+    const begun = begin(newLesson('heartbeat'))
+    const edit = { plan: newLesson('paxos'), origins: [0] }
+    expect(begun.ok && editLesson(begun.record, edit, { missions, connected: [], nowMs: 0 })).toMatchObject({
+      record: { phase: 'lobby', setup: { missionId: 'paxos' } },
+    })
   })
 
   test('may add a round to a topic that has no mission', () => {
