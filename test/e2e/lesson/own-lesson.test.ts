@@ -16,7 +16,6 @@ describe.skipIf(isMissing('chromium'))('a lesson of one’s own', () => {
     const { opened, instructor } = await createTestClass(app.served.url, 1)
     const view = await app.visit(`/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
     const press = (name: string | RegExp) => view.getByRole('button', { name }).last().click()
-    await view.getByRole('button', { name: texts.label, exact: true }).click()
     await press(texts.titles.own)
     await view.getByRole('combobox', { name: edit.mission }).last().selectOption('heartbeat')
     await press(edit.addRound)

@@ -7,7 +7,8 @@ import { getJoinBaseUrl, joinUrl, stripProtocol } from '../../../api/origins.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { texts } from '#text/instructor'
 import type { RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
-import { resolveCue, stepKindAt } from '#shared/lesson/plans/cues.ts'
+import { resolveCue, stageOfCue, stepKindAt } from '#shared/lesson/plans/cues.ts'
+import type { RoundStage } from '#shared/sim/model/types.ts'
 import { missionIdsOf } from '#shared/lesson/plans/rounds.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import { texts as directTexts } from '#text/lesson-controls'
@@ -197,10 +198,12 @@ function PlanOutline({ plan }: { plan: LessonPlan }) {
   const { steps } = plan
   const isPlay = steps.map(({ cues }) => cues.some(cue => ['round', 'challenge'].includes(resolveCue(plan, cue).kind)))
   const kinds = steps.map((_, index) => stepKindAt(plan, index))
+  const firstStepOf = (stage: RoundStage): number =>
+    steps.findIndex(({ cues }) => cues.some(cue => cue.kind === 'round' && stageOfCue(cue) === stage))
   const labels = new Map([
     [kinds.includes('challenge') ? steps.length - 1 : -1, stageTexts.names.challenge],
-    [kinds.lastIndexOf('play', kinds.indexOf('compare')), stageTexts.names.unguided],
-    [isPlay.indexOf(true), stageTexts.names.guided],
+    [firstStepOf('unguided'), stageTexts.names.unguided],
+    [firstStepOf('guided'), stageTexts.names.guided],
   ])
   return (
     <span class="plan-outline" aria-hidden="true">
