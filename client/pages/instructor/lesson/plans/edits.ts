@@ -238,7 +238,7 @@ export function newCue(kind: Cue['kind'], missionId = ''): Cue {
       return {
         kind,
         minutes: ROUND_MINUTES_DEFAULT,
-        missionId: lacksMission(missionId) ? DEFAULT_SETUP.missionId : missionId,
+        missionId: lacksMission(missionId) ? DEFAULT_BOT_SETUP.missionId : missionId,
       }
     case 'screens':
       return { kind, part: 'question' }
