@@ -1,5 +1,5 @@
-// The dialog that adds a replay's moment or its faults to a lesson. While it is open, the page is connected to the class
-// as one of its instructor views, because only those know and change the running lesson.
+// The dialog that adds a replay's moment or its faults to a lesson. While it is open, the page is connected to the
+// class as one of its instructor views, because only those know and change the running lesson.
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
