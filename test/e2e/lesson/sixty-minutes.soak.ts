@@ -159,6 +159,8 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await instructorView.locator('.stage-head', { hasText: /1:[45]\d/ }).waitFor()
     await endRound(instructorView)
     await waitForStep('Debrief')
+    // Nobody erred, so the default is what the lecture's partition did. The example has a vote.
+    await instructorView.getByRole('button', { name: 'Another story' }).click()
     await next('Who caused it?')
     await projector.locator('.projector-vote').waitFor()
     await next('Start the vote')
