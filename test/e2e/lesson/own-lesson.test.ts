@@ -17,7 +17,7 @@ describe.skipIf(isMissing('chromium'))('a lesson of one’s own', () => {
     const view = await app.visit(`/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
     const press = (name: string | RegExp) => view.getByRole('button', { name }).last().click()
     await press(texts.titles.own)
-    await view.getByRole('combobox', { name: edit.mission }).last().selectOption('heartbeat')
+    await view.getByRole('dialog').getByRole('combobox', { name: edit.mission }).selectOption('heartbeat')
     await press(edit.addRound)
     await press(faultTexts.sources.mission.name)
     await press(describeOutage('cloudflare-2020').title)

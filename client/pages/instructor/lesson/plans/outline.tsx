@@ -3,6 +3,7 @@
 
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import { botSetupOf } from '#shared/classroom/lesson/plan.ts'
 import type { Cue, CuePosition, LessonPlan, QuestionCue } from '#shared/classroom/lesson/plan.ts'
 import { SLIDE_MARKDOWN_LENGTH_MAX } from '#shared/classroom/lesson/slides.ts'
 import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
@@ -12,7 +13,7 @@ import { misplacedMaterialOf } from '#shared/lesson/plans/change-topic.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import { isOwnMaterial, isResultWithoutRound, isSameCue, resolveCue, stageOfCue } from '#shared/lesson/plans/cues.ts'
 import type { ScheduledRound } from '#shared/lesson/plans/round-setup.ts'
-import { missionIdOfRound } from '#shared/lesson/plans/rounds.ts'
+import { missionIdAt, missionIdOfRound } from '#shared/lesson/plans/rounds.ts'
 import { sheetName } from '#shared/lesson/sheets/ids.ts'
 import { texts } from '#text/lesson-plans'
 import { texts as stageTexts } from '#text/stages'
@@ -116,6 +117,8 @@ function describeStep(plan: LessonPlan, step: number, only: Cue | undefined): [n
     case 'text':
     case 'question':
       return [cueName(plan, cue), t.kinds[cue.kind]]
+    case 'demo':
+      return [cueName(plan, cue), missionName(botSetupOf(cue, missionIdAt(plan, { step, cue: 0 })).missionId)]
     case 'sheet':
       return [stepName(plan, step), sheetName(cue.sheet)]
     case 'challenge':
