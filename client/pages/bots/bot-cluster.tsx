@@ -278,7 +278,8 @@ export function chooseHint({ session, lobby, cluster, status }: RunProps): strin
   if (outage !== undefined) {
     const isShown = (status.findings?.value ?? 0) >= outage.point.min
     if (isShown && outageVersionOf(mission, status.setup) === 'before') return hints.cureOutage
-    return lobby.phase === 'round' ? hints.watchOutage({ isSlow: lobby.speed <= 1 }) : hints.over
+    if (lobby.phase !== 'round') return hints.over
+    return faults.length === 0 ? hints.watchOutage({ isSlow: lobby.speed <= 1 }) : hints.findings
   }
   if (misconception !== undefined && cluster.observer.violations.length > 0) return hints.cure
   if (status.repeatedCount > 0) return hints.repeating({ count: status.repeatedCount })
