@@ -9,12 +9,12 @@ import type { PlanStep } from '../sim/model/plan.ts'
 import type { RoundStage, Seed, Settings, SimMs } from '../sim/model/types.ts'
 
 /** The key of an outage's sentences in the catalogue `outages`. Lessons and addresses store it. */
-export type OutageId = keyof OutagesText['stories']
+type OutageId = keyof OutagesText['stories']
 
 type Parameters = NonNullable<Settings['chosen']>
 
 /** How the bots behave. All of them hold `rules`, a misconception. Without it they follow the correct rules. */
-export interface BotBehaviour {
+interface BotBehaviour {
   rules?: string
   chosen?: Parameters
 }

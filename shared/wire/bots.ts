@@ -36,7 +36,7 @@ export interface EarlierFinding {
 }
 
 /** What an outage's point measures in the current run so far, and measured in its other versions. */
-export interface OutageFindings {
+interface OutageFindings {
   value: number
   earlier: readonly EarlierFinding[]
 }
