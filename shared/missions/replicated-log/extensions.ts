@@ -1,6 +1,6 @@
 // PreVote and CheckQuorum, two extensions of Raft that keep a cluster available when only some links fail. Each is off
 // unless the round's header has it. Section numbers refer to Ongaro's dissertation ("Consensus: Bridging Theory and
-// Practice", 2014), and the names are those of etcd's raft. protocol.ts has their actions and rules.
+// Practice", 2014), and the names are those of etcd's raft.
 //
 // PreVote (section 9.6): a node whose election timeout expires first asks whether the others would vote for it, and
 // starts the election only if a majority would. Asking changes no term and no vote. A node says no while it hears from
@@ -12,16 +12,19 @@
 // With CheckQuorum, etcd also ignores a RequestVote while it hears from a leader. Here that test applies only to
 // PreVotes, so that students vote by the same rule in every round.
 
+import type { ProtocolModel } from '../../sim/model/mission-model.ts'
 import type { ClockMs, NodeId } from '../../sim/model/types.ts'
-import { majority } from '../kit/protocol.ts'
+import { field, majority, ruleBuilder } from '../kit/protocol.ts'
+import type { ActionDefinitions } from '../kit/protocol.ts'
 import { highestAckedByMajority } from '../kit/raft.ts'
 import { mapValues } from '../../util/map-values.ts'
-import { isUpToDate } from './log.ts'
-import type { Message, PreVote, PreVoteReply, Self } from './state.ts'
+import { isUpToDate, lastEntryId } from './log.ts'
+import { loseLeader } from './roles.ts'
+import type { Message, PreVote, PreVoteReply, ReplicatedLogTypes, Self } from './state.ts'
 import { timeoutMinMs } from './timeouts.ts'
 
 export const usesPreVote = ({ timings }: Self): boolean => timings.preVote === 1
-export const usesCheckQuorum = ({ timings }: Self): boolean => timings.checkQuorum === 1
+const usesCheckQuorum = ({ timings }: Self): boolean => timings.checkQuorum === 1
 
 // PreVote
 
@@ -64,3 +67,82 @@ export function stepDownDueAtMs(self: Self): ClockMs | null {
 }
 
 export const hasLostQuorum = (self: Self): boolean => self.clockMs >= (stepDownDueAtMs(self) ?? Infinity)
+
+// What the extensions add to the protocol
+
+export const preVoteMessages: Pick<ProtocolModel<ReplicatedLogTypes>['messages'], (PreVote | PreVoteReply)['kind']> = {
+  'pre-vote': { family: 'ask', subject: ({ term }) => `${term + 1}` },
+  'pre-vote-granted': { idLabel: 'pre-ok', family: 'answer', subject: ({ nextTerm }) => `${nextTerm}` },
+  'pre-vote-denied': {
+    idLabel: 'pre-no',
+    family: 'answer',
+    subject: ({ nextTerm }) => `${nextTerm}`,
+    isHollow: () => true,
+  },
+}
+
+type ExtensionKind = 'request-pre-votes' | 'grant-pre-vote' | 'deny-pre-vote' | 'step-down'
+
+export const extensionActions: Pick<ActionDefinitions<ReplicatedLogTypes>, ExtensionKind> = {
+  // A PreVote and its replies promise nothing, so they need not wait for the disk.
+  'request-pre-votes': {
+    refusal: self => (usesPreVote(self) ? null : { code: 'switched-off' }),
+    perform(self, _action, out) {
+      const { disk, memory } = self
+      loseLeader(self)
+      memory.preVotes = { [self.id]: true }
+      memory.electionTimerStartedAtMs = self.clockMs
+      for (const peer of self.peers)
+        out.send(peer, { kind: 'pre-vote', term: disk.term, lastLog: lastEntryId(disk.log) })
+    },
+  },
+  'grant-pre-vote': {
+    fields: { message: field.message('pre-vote') },
+    perform: ({ disk }, { message: { from, body } }, out) =>
+      out.send(from, { kind: 'pre-vote-granted', term: disk.term, nextTerm: body.term + 1 }),
+  },
+  'deny-pre-vote': {
+    refuses: true,
+    fields: { message: field.message('pre-vote') },
+    perform: ({ disk }, { message: { from, body } }, out) =>
+      out.send(from, { kind: 'pre-vote-denied', term: disk.term, nextTerm: body.term + 1 }),
+  },
+  'step-down': {
+    refusal(self) {
+      if (!usesCheckQuorum(self)) return { code: 'switched-off' }
+      return self.memory.role === 'leader' ? null : { code: 'not-leader' }
+    },
+    perform: loseLeader,
+  },
+}
+
+const rule = ruleBuilder<ReplicatedLogTypes>()
+
+export const extensionRules = {
+  'request-pre-votes': rule({
+    on: ['timer election'],
+    category: 'decision',
+    when: self => self.memory.role !== 'leader' && usesPreVote(self),
+    act: () => [{ kind: 'request-pre-votes' }],
+  }),
+  'answer-pre-vote': rule({
+    on: ['message pre-vote'],
+    category: 'routine',
+    when: (_self, { message }) => !message.handled,
+    act: (self, { message }) => [
+      { kind: mayGrantPreVote(self, message.body) ? 'grant-pre-vote' : 'deny-pre-vote', message: message.n },
+    ],
+  }),
+  campaign: rule({
+    on: ['message pre-vote-granted'],
+    category: 'routine',
+    when: hasWonPreVote,
+    act: () => [{ kind: 'start-election' }],
+  }),
+  'step-down': rule({
+    on: ['timer check-quorum'],
+    category: 'routine',
+    when: hasLostQuorum,
+    act: () => [{ kind: 'step-down' }],
+  }),
+}
