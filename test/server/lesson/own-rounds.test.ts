@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { LessonPlan, RoundCue } from '#shared/classroom/lesson/plan.ts'
 import { mapCues } from '#shared/lesson/plans/cues.ts'
 import { appendQuestion, appendRound, newLesson } from '#shared/lesson/plans/own-lesson.ts'
@@ -7,6 +6,7 @@ import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { onePartition, partitionsAndCrash } from '#shared/lesson/plans/ready-faults.ts'
 import { findOutage } from '#shared/outages/index.ts'
 import type { ClassWork } from '#shared/wire/work.ts'
+import { recordOf } from '#server/class/record-store.ts'
 import { createTestClass, expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
@@ -27,7 +27,7 @@ test('a lesson survives a restart, and plays each round with its own mission, si
   const first = await startTestServer({ store: { ...store, close: () => Promise.resolve() } })
   const { opened, instructor } = await createTestClass(first.url, 2)
   const { code, secret } = opened
-  const playedLast = async () => ((await store.readClass(code))?.body as unknown as ClassRecord).playing
+  const playedLast = async () => recordOf((await store.readClass(code))!)?.playing
   const moment = { recording: 'an-earlier-recording', fragment: 'fact=12' }
   const plan = appendQuestion(
     appendRound(withFirstRound(newLesson('heartbeat'), { clusterSize: 4, faults: { plan: onePartition } }), {

@@ -37,7 +37,7 @@ import './notes/lesson-notes.css'
 
 /** Opens the browser's print dialog with the plan's notes in place of the page. */
 export async function printLessonNotes(plan: LessonPlan): Promise<void> {
-  await Promise.all(missionIdsOf(plan).map(id => waitForMission(id)))
+  await Promise.all(missionIdsOf(plan).flatMap(id => waitForMission(id) ?? []))
   const written = [
     ...ownMaterialOf(plan).flatMap(textsOf),
     ...plan.steps.flatMap(({ say = '', students = '' }) => [say, students]),
