@@ -187,7 +187,7 @@ export interface RunningLesson {
 /** Maximum number of lessons that are saved with one class. */
 export const SAVED_LESSONS_MAX = 50
 export const CUES_MAX = 60
-export const STEPS_MAX = CUES_MAX
+export const STEPS_MAX = 60
 export const STEP_MINUTES_MAX = 120
 export const STEP_MINUTES_UNIT = 0.5
 /** The time for a worksheet, unless the instructor sets another. */

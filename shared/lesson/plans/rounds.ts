@@ -29,7 +29,7 @@ export const missionIdOfRound = ({ mission }: LessonPlan, round: Pick<RoundCue, 
 export const missionIdAt = (plan: LessonPlan, position: CuePosition): string =>
   missionIdOfRound(plan, roundOfCue(plan, position))
 
-/** Returns the ids of a lesson's topics in the order of their first rounds. Without a round, it has only its default. */
+/** Returns the ids of a lesson's topics in the order of their first rounds. Without a round, only its default. */
 export function missionIdsOf(plan: LessonPlan): [string, ...string[]] {
   const [first = plan.mission.missionId, ...later] = new Set(roundsOf(plan).map(round => missionIdOfRound(plan, round)))
   return [first, ...later]

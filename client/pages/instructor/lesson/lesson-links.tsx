@@ -19,7 +19,7 @@ import { refreshLessons, savedLessons } from './saved-lessons.ts'
 export const editedLesson = signal<LessonPlan | null>(null)
 
 /** Opens the editor on a lesson, or on its draft if it has one. */
-export function openLessonEditor(session: InstructorSession, plan: LessonPlan): void {
+function openLessonEditor(session: InstructorSession, plan: LessonPlan): void {
   editedLesson.value = plan
   session.sheet.value = 'session'
 }
