@@ -41,6 +41,16 @@ describe("an instructor's browser of version 1.1", () => {
       .toEqual(['Next term', 'Last term', 'Long round', 'Graded course'])
   })
 
+  test("offers the faults of that version's rounds to a cluster of bots", async () => {
+    const tab = await visitAs(instructor, '/bots')
+    await tab.user.click(await tab.find('.faults-choice'))
+    await tab.user.click(await tab.find('.fault-sources button', 'Round 1'))
+    await tab.waitFor(async () => {
+      await tab.advance(100)
+      expect(tab.texts('.faults-steps li')).toEqual([expect.stringContaining('the clock jumps')])
+    })
+  })
+
   test('returns to the slide of the lesson in progress, and does not project its comment', async () => {
     const view = await visitAs(instructor, `/instructor#${code}`)
     await view.find('.preview', 'Majorities')
