@@ -8,7 +8,8 @@ import { changeSetup, chooseOutage, resumeBriefing } from '#shared/classroom/sin
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
 import { applyChangeSilently } from './apply-change.ts'
-import type { CommandContext } from './run-command.ts'
+import type { ClassContext } from '../context.ts'
+import type { Questions } from '../questions.ts'
 
 type SetupCommand = Extract<InstructorCommand, { kind: 'set-up' | 'plan' | 'outage' }>
 
@@ -33,7 +34,7 @@ function applySetupCommand(record: ClassRecord, command: SetupCommand, connected
 
 /** Resolves to null once persisted, or to the reason for refusal. Only instructors learn which faults were chosen. */
 export async function runSetupCommand(
-  context: CommandContext,
+  context: ClassContext & { readonly questions: Questions },
   commandId: CommandOrigin,
   command: SetupCommand,
 ): Promise<ServerError | null> {
