@@ -50,9 +50,9 @@ test.each(documents.filter(({ text }) => commandsIn(text).length > 0))(
 )
 
 describe('the example fault plan', () => {
-  test('partitions the leader, and later crashes the leader', async () => {
+  test('partitions the leader, and later crashes that node', async () => {
     expect((await netsplit(['plan', 'plan.json'], folder)).out).toMatch(
-      /isolate +30 s +A partition separates the leader from the rest\. It starts once a node has led for 5 s\.\n.*Crash of the leader.* It starts 10 s after the end of “Partition” at 0:20\./,
+      /isolate +30 s +A partition separates the leader from the rest\. It starts once a node has led for 5 s\.\n.*Crash of the nodes of “Partition”.* It starts 10 s after the end of “Partition” at 0:20\./,
     )
   })
 

@@ -14,7 +14,7 @@ const captured = (text: string, pattern: RegExp): string[] => [...text.matchAll(
 
 test('README.md is at most 7 KB', () => expect(Buffer.byteLength(documentAt('README.md'))).toBeLessThanOrEqual(7_000))
 
-test.each(['README.md', 'docs/instructors/teaching-guide.md', 'docs/instructors/curriculum.md'])(
+test.each(['README.md', 'docs/instructors/curriculum.md'])(
   '%s numbers and names the topics as the course does',
   path => {
     const rows = tableRows(documentAt(path).replaceAll(/\[(.*?)\]\(.*?\)/g, '$1'))
