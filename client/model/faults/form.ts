@@ -122,7 +122,7 @@ export const targetName = (target: string, mission: Mission): string =>
 const SAMPLE_NODES = ['A', 'B', 'C', 'D', 'E']
 
 /** Classifies a fault by its effects, so that new faults need not declare a group. */
-export function faultGroupOf(fault: LabelledFault): FaultGroup {
+function faultGroupOf(fault: LabelledFault): FaultGroup {
   if (fault.clock !== undefined) return 'clocks'
   if (fault.node !== undefined) return 'nodes'
   const params = resolveFormValues(fault, defaultFormValues(fault), createTargetContext(SAMPLE_NODES, [], 0))

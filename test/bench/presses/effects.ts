@@ -186,11 +186,6 @@ export const suspicion = grows('a node is suspected', actionCount('suspect'))
 
 export const retractedSuspicion = both(suspicion, grows('trusted again', actionCount('trust')))
 
-export const repeatedSuspicion: Effect = {
-  text: 'a node suspects the same peer again',
-  shows: round => new Set(suspicionsOf(round)).size < suspicionsOf(round).length,
-}
-
 export const suspicionAcrossBridge = both(suspicion, {
   text: 'the bridge neither suspects nor is suspected',
   shows: (round, _calm, { bridge }) => suspicionsOf(round).every(pair => !pair.includes(String(bridge))),
