@@ -223,7 +223,7 @@ export interface LockTracker {
   fold(state: object, fact: Fact): void
   /** Returns the node that acquired the lock last, or null if none has yet. */
   holder(state: object): NodeId | null
-  /** Returns the node to which the lock was granted last or, once that has released it, the one that is next in line. */
+  /** Returns the node that was granted the lock last or, once it has released it, the next in line. */
   grantee(state: object): NodeId | null
   /** Returns whether the holder is between its read and its write, where a fault is most instructive. */
   isInCriticalSection(state: object): boolean
