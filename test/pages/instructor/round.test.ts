@@ -227,7 +227,7 @@ describe('the instructor view during a round', () => {
       await command({ kind: 'resume' })
       await advanceUntilShown(site, view, '.frame-bottom button', controlText.poll.button)
       // The page's clock runs a little ahead of the instant at which the server pauses.
-      await view.advance(1_000)
+      await site.clock.advance(2_000)
       await pressSpaceFor(view, bar.pause)
       await until('the pause', () => instructor.lobby.paused)
       await view.find('.frame-next', bar.resume)
