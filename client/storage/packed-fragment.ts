@@ -1,7 +1,7 @@
 /** Packs bytes for a fragment, and reads the compressed lessons and fault plans in the links of version 1.1. */
 
 /** No such link has a longer fragment. */
-export const FRAGMENT_CHARS_MAX = 8_000
+const FRAGMENT_CHARS_MAX = 8_000
 /** Largest decompressed size. */
 const TEXT_BYTES_MAX = 65_536
 

@@ -354,7 +354,8 @@ export class Tour {
     while (session.rounds.isClosing) await nextTurn()
     const batch = await stories.read({ classId: session.id, round: session.record.round }, session.record, 'first')
     const story = batch.stories[0]
-    if (story === undefined || story.cluster === null || story.incident === null) return this.#update({ isOnScript: false })
+    if (story === undefined || story.cluster === null || story.incident === null)
+      return this.#update({ isOnScript: false })
     const { steps } = story.content
     this.#status = { ...this.#status, story: { frame: 0, lastFrame: steps.length - 1 } }
     if (session.record.isProjectorBlank === true) await this.demo.command({ kind: 'blank', on: false })

@@ -1,4 +1,4 @@
-// In place of a node, a plan's step can name `ID.FIELD`, such as `split.side`: the nodes that the step with this id hit.
+// In place of a node, a step can name `ID.FIELD`, such as `split.side`: the nodes that the step with this id hit.
 // A selector cannot do that, because each step draws its random nodes anew, and the leader moves.
 
 import type { PlannedFault, PlanStep } from '../sim/model/plan.ts'

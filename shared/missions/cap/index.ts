@@ -66,7 +66,7 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       suggested: [
         'one-way/cannotSend',
         'one-way/cannotReceive',
-        
+
         'pause/garbageCollection',
         'pause/stall',
         'duplicate/everywhere',
