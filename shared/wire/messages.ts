@@ -91,8 +91,8 @@ export interface MessagesToServer {
 
 export type InstructorCommand =
   /**
-   * Configures the next round. `minutes` is its wall-clock length and defaults to five. A class in a briefing returns to
-   * the lobby, unless `keepsBriefing` is set.
+   * Configures the next round. `minutes` is its wall-clock length and defaults to five. A class in a briefing returns
+   * to the lobby, unless `keepsBriefing` is set.
    */
   | ({ kind: 'set-up'; keepsBriefing?: true | undefined } & Omit<RoundSetup, 'rules'>)
   /** Moves from the lobby or debrief to the briefing. Students keep their seats. */
