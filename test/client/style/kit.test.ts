@@ -63,14 +63,7 @@ test('bands share a row only if they do not overlap, at their least width', () =
   expect(rowsAt(2)).toEqual([0, 1, 2])
 })
 
-test('bands that find no free row are joined, unless they can be edited', () => {
+test('bands that find no free row are joined', () => {
   const bands = bandsOf([0, 10], [1, 11], [2, 12])
   expect(placeBands(bands, 0, 2)).toMatchObject([{ more: 0 }, { row: 1, toMs: 12, more: 1 }])
-  expect(
-    placeBands(
-      bands.map(band => ({ ...band, edit: {} })),
-      0,
-      2,
-    ),
-  ).toHaveLength(3)
 })

@@ -7,7 +7,7 @@ import { LinkButton } from '../../../components/index.ts'
 import { comingFaults } from '../../../model/faults/coming-faults.ts'
 import type { ComingFault } from '../../../model/faults/coming-faults.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
-import { requireRound } from '../state/session.ts'
+import { requireRound, subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
 import { describeTarget, targetOf } from './fault-commands.ts'
 
@@ -19,6 +19,7 @@ export const comingFaultsOf = ({ lobby, cluster }: Pick<ClusterProps, 'lobby' | 
 
 /** Lists the planned faults that have yet to start, each with a button that cancels it. */
 export function ComingFaults({ session, lobby, cluster }: ClusterProps) {
+  subscribeToClusters(session)
   const summary = useRef<HTMLElement>(null)
   const coming = comingFaultsOf({ lobby, cluster })
   if (coming.length === 0) return null
@@ -32,9 +33,7 @@ export function ComingFaults({ session, lobby, cluster }: ClusterProps) {
   }
   return (
     <details class="coming-faults">
-      <summary class="frame-label" ref={summary}>
-        {texts.title({ count: coming.length })}
-      </summary>
+      <summary ref={summary}>{texts.title({ count: coming.length })}</summary>
       <ol>
         {coming.map(fault => (
           <li key={fault.id}>
