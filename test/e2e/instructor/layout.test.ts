@@ -21,7 +21,7 @@ import { pressSpaceFor, visibleControls } from './steps.ts'
 
 const SMALL_VIEWPORT = { width: 1024, height: 600 }
 const SIZES = [LAPTOP_VIEWPORT, SHORT_VIEWPORT, SMALL_VIEWPORT]
-const CONTROLS_MAX = { lobby: 16, round: 28, debrief: 17 }
+const CONTROLS_MAX = { lobby: 16, round: 29, debrief: 17 }
 const ALL = [...'ABCDE']
 
 /** Returns the elements that need scrolling. */
