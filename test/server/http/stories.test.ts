@@ -116,7 +116,7 @@ describe('the stories of a round', () => {
 
   test('feature an alternative once it was projected, and not when it was only previewed', async () => {
     const { store, code, instructor, featured } = await endRound({ canStore: false })
-    const stories = [{ cluster: 1 }, { cluster: 0 }]
+    const stories = [1, 0].map(cluster => ({ cluster, incident: { node: 'C' } }))
     await store.saveStories({ classId: code, round: 1 }, 'first', JSON.stringify({ stories }))
     await expectOk(instructor.command({ kind: 'show', slide: { kind: 'result', part: 'chart', story: 1 } }))
     expect(await featured()).toEqual(stories[0])
