@@ -76,10 +76,25 @@ async function takeClean(source: StorySource, queue: Candidate[]): Promise<Candi
 
 const requestOf = ({ cluster, id }: Candidate): StoryRequest => ({ cluster, incident: id, mustBeProjectable: true })
 
+/** Returns the story of the best of some incidents, projectable or not. A clean one is preferred. */
+async function buildBest(source: StorySource, ranked: readonly Candidate[]): Promise<StoredStory | null> {
+  const top = (await takeClean(source, [...ranked])) ?? ranked[0]
+  return top === undefined ? null : source.build({ ...requestOf(top), mustBeProjectable: false })
+}
+
+/** Returns the story of the best mistake that did harm, projectable or not. */
+async function chooseMistake(source: StorySource): Promise<StoredStory | null> {
+  const mistakes = candidatesOf(source).filter(({ mistake }) => mistake !== null)
+  const story = await buildBest(source, mistakes)
+  // A fork may have cleared the suspect.
+  return story?.incident?.mistake ? story : null
+}
+
 /**
- * Returns the class's best projectable story, and then what the instructor's faults or settings did. The mission's
- * example fills in where there is neither, or only a side issue. It is also on offer after a fault's story, which has
- * no vote, but not after a violation, which it would not explain.
+ * Returns the class's best projectable story, and then what the instructor's faults or settings did. That never goes
+ * before a mistake that did harm, even one without a vote. The mission's example fills in where there is neither, or
+ * only a side issue. It is also on offer after a fault's story, which has no vote, but not after a violation for which
+ * nobody is to blame, which it would not explain.
  */
 export async function chooseFirstStories(source: StorySource): Promise<StoryBatch> {
   const queue = candidatesOf(source)
@@ -95,7 +110,8 @@ export async function chooseFirstStories(source: StorySource): Promise<StoryBatc
     : !directed?.incident
   const example = needsExample ? await source.build('example') : null
   const correct = (best ?? directed) === null ? await chooseCorrect(source, source.surveys) : null
-  return { stories: [best, directed, example, correct].filter(story => story !== null) }
+  const mistake = best ?? (directed && (await chooseMistake(source)))
+  return { stories: [mistake, directed, example, correct].filter(story => story !== null) }
 }
 
 /** Returns a few more projectable stories. Another mistake is preferred, and then another cluster. */
@@ -145,9 +161,7 @@ function chooseDirected(source: StorySource): Promise<StoredStory | null> {
 export async function chooseFurtherStories(source: StorySource, first: StoryBatch): Promise<StoryBatch> {
   const best = first.stories.find(({ cluster, incident }) => cluster !== null && incident?.isClean)
   if (best !== undefined) return chooseAlternatives(source, best)
-  const ranked = candidatesOf(source)
-  const top = (await takeClean(source, [...ranked])) ?? ranked[0]
-  const unprojectable = top && (await source.build({ ...requestOf(top), mustBeProjectable: false }))
+  const unprojectable = await buildBest(source, candidatesOf(source))
   return { stories: [], ...(unprojectable && { unprojectable }) }
 }
 

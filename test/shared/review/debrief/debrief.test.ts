@@ -98,7 +98,7 @@ test.each(['C', 'D'])(
   ownNode => {
     const recording = recorded(heartbeat, 60_000, suspectB(9_000), crashB)
     expect(runToCompletion(buildStoryInSteps(heartbeat, recording, { incident: null, ownNode }))).toMatchObject({
-      title: `A correct decision by node ${ownNode}`,
+      title: `Node ${ownNode} followed a rule`,
       decision: { node: ownNode },
     })
   },

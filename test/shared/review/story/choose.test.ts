@@ -15,7 +15,7 @@ const incidentOf = (id: string): Incident =>
   partial<Incident>({
     id,
     node: 'A',
-    mistake: { code: id.split(' ')[0]! },
+    mistake: id.startsWith('blameless') ? null : { code: id.split(' ')[0]! },
     decision: { atMs: 0 },
     violation: { severity: 'severe' },
     complaint: null,
@@ -77,6 +77,10 @@ describe("a class's stories", () => {
 
   test("open on the instructor's fault if no incident is projectable, with the example on offer", async () => {
     expect((await choose([], ['directed'])).names).toEqual([['correct in 1', 'example'], []])
+  })
+
+  test.each(['central unclean', 'central crowded'])("put a mistake before the instructor's fault: %s", async id => {
+    expect((await choose([id], ['directed'])).names[0]).toEqual([id, 'correct in 1', 'example'])
   })
 
   test("have the instructor's fault in place of the example after a side issue", async () => {

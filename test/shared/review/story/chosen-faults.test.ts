@@ -1,9 +1,11 @@
-// The debrief of a round in which nobody makes a mistake, and the instructor chose the faults or the settings.
+// The debrief of a round in which the instructor chose the faults or the settings.
 
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { missions } from '#shared/missions/index.ts'
+import { partitionBetween } from '#shared/missions/kit/stages.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
+import type { Recording } from '#shared/recording/format.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -11,12 +13,16 @@ import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { chooseFirstStories } from '#shared/review/story/choose.ts'
 import { formatStoredStory } from '#shared/review/story/stored-story.ts'
 import { tierOf } from '../../../helpers/missions.ts'
+import { answerCarelessly, playDecisionCards } from '../../missions/card-students.ts'
 import { analyse } from './samples.ts'
 import { storySourceOf } from './story-source.ts'
 
-async function storiesOf(mission: Mission, options: Partial<HeadlessOptions>) {
+function storiesOf(mission: Mission, options: Partial<HeadlessOptions>) {
   const round = { seed: 1, nodes: nodeCountOf(mission, 5), durationMs: 90_000, rules: 'good', chaos: 'none' } as const
-  const recording = recordHeadlessRound(mission, { ...round, ...options })
+  return storiesOfRecording(mission, recordHeadlessRound(mission, { ...round, ...options }))
+}
+
+async function storiesOfRecording(mission: Mission, recording: Recording) {
   const { results } = analyse(mission, recording)
   const { stories } = await chooseFirstStories(storySourceOf(mission, [{ cluster: 0, recording, results }]))
   return stories.map(story => formatStoredStory(story, mission))
@@ -36,6 +42,7 @@ describe('a debrief without mistakes', () => {
     const [first] = await storiesOf(heartbeat, pauseOfB(id))
     const sentences = Object.fromEntries(first!.steps.map(({ kind, sentence }) => [kind, sentence]))
     expect(first?.cluster).toBe(0)
+    expect(first?.title).toMatch(/^Node . followed a rule$/)
     expect(sentences['fault']).toMatch(/^Node B .*paused/)
     expect(sentences['rule']).toMatch(/followed the rules when it suspected node B, but it was wrong/)
   })
@@ -58,4 +65,16 @@ describe('a debrief without mistakes', () => {
       expect(first?.cluster).toBe(0)
       expect(first?.steps.find(({ kind }) => kind === 'fault')?.sentence).toMatch(/^Node B crashed/)
     })
+})
+
+describe('a debrief of many overlapping mistakes', () => {
+  test.each([5, 8, 9])("opens on one of them, and not on the instructor's partition (seed %i)", async seed => {
+    const mission = missions['quorum-store']!
+    const extraSteps = [{ ...partitionBetween(20_000, 60_000, 'A'), id: 'h1' }]
+    const strategy = answerCarelessly(seed === 5 ? 50 : 90)
+    const recording = playDecisionCards(mission, { seed, stage: 'guided', strategy, untilMs: 70_000, extraSteps })
+    const [first, second] = await storiesOfRecording(mission, recording)
+    expect(first).toMatchObject({ cluster: 0, incident: { mistake: { severity: 'unsafe' }, violation: {} } })
+    expect(second).toMatchObject({ cluster: 0, incident: null })
+  })
 })
