@@ -19,6 +19,8 @@ const PARAGRAPH_BREAK = '\n\n'
 
 const withoutEmphasis = (text: string): string => text.replaceAll('**', '')
 
+const sentencesOf = (text: string): string[] => text.split(/(?<=[.?!]) /)
+
 /** Returns the screen that the class sees during the vote. Null if the node had none, so that it sees the cluster. */
 export const screenToAskAbout = ({ screen }: ShownMoment): NodeScreen | null => (screen?.state === 'ok' ? screen : null)
 
@@ -42,14 +44,15 @@ function rightAnswerOf(options: readonly MarkedOption[], rule: string): Pick<Que
 
 /**
  * Returns the paragraphs of a card's question. Many cards leave the deciding facts to the board, so the second is the
- * board's summary, or as many of its sentences as fit.
+ * board's summary: those of its sentences that are new, and as many as fit.
  */
 export function paragraphsOf(mission: Mission, screen: NodeScreen): { card: string; board: string } {
   if (screen.situation === null) return { card: '', board: '' }
   const facts = withoutEmphasis(screen.situation.facts)
   const { name } = topicHeading(mission.id)
   const card = texts.question({ mission: name, node: screen.self.id, facts, isAsking: facts.endsWith('?') })
-  const { summary } = drawScreen(mission, screen, COMPACT_BOARD, { isOwn: true, names: {} })
+  const drawn = drawScreen(mission, screen, COMPACT_BOARD, { isOwn: true, names: {} })
+  const summary = [...new Set(sentencesOf(drawn.summary))].filter(text => !sentencesOf(card).includes(text)).join(' ')
   const room = QUESTION_LENGTH_MAX - card.length - PARAGRAPH_BREAK.length
   const board = summary.length <= room ? summary : summary.slice(0, summary.lastIndexOf('. ', room - 1) + 1)
   return { card, board: board.trim() }

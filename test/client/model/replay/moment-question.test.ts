@@ -11,6 +11,7 @@ import { missions } from '#shared/missions/index.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
 
 describe('the question of a moment', () => {
@@ -85,4 +86,23 @@ describe('the question of a moment', () => {
     for (const screen of [{ ...mistake.screen!, situation: null }, null])
       expect(questionOfMoment(round, { ...mistake, screen })).toEqual({ kind: 'question', text: '', options: ['', ''] })
   })
+})
+
+describe('the questions of a round', () => {
+  for (const mission of Object.values(missions))
+    test(`repeat no sentence in ${mission.id}`, tierOf(mission), () => {
+      const options = { seed: 3, stage: 'guided', strategy: answerCarelessly(30), untilMs: 90_000 } as const
+      const recording = playDecisionCards(mission, options)
+      const round = runToCompletion(buildReplayRound(replay(mission, recording)))
+      const lists = new ReplayLists(round, null, null)
+      const times = Array.from({ length: 30 }, (_, index) => 3_000 * index)
+      const texts = times.flatMap(atMs =>
+        recording.header.nodes.map(
+          node => questionOfMoment(round, momentAt({ round, lists, featured: null }, { row: null, node, atMs })).text,
+        ),
+      )
+      expect(texts.some(text => text !== '')).toBe(true)
+      for (const sentences of texts.map(text => text.split(/(?<=[.?!])\s+/)))
+        expect(sentences).toEqual([...new Set(sentences)])
+    })
 })
