@@ -23,7 +23,10 @@ interface OfferedMoment extends RecordedMoment {
   question: QuestionCue
 }
 
-interface AskedMoment extends RecordedMoment {
+interface AskedMoment {
+  /** A lesson's recording takes seconds to load, during which the projector must know that a picture is coming. */
+  recording: ProjectedRecording | 'loading' | 'unavailable'
+  fragment: string
   classCode: string
   /** See `firstVoteOf`. */
   vote: number
@@ -62,7 +65,7 @@ export class MomentChannel {
   }
 
   ask(moment: AskedMoment): void {
-    this.#asked.value = moment
+    this.#learn(moment)
     this.#channel?.post({ kind: 'ask', moment })
   }
 
@@ -72,8 +75,16 @@ export class MomentChannel {
     return asked?.classCode === classCode && asked.vote === firstVoteOf(question) ? asked : null
   }
 
+  /** A picture stays while another instructor view, or a reloaded one, loads the same vote's recording. */
+  #learn(moment: AskedMoment): void {
+    const known = this.#asked.peek()
+    const isSameVote = known?.classCode === moment.classCode && known.vote === moment.vote
+    if (isSameVote && typeof known.recording === 'object' && typeof moment.recording === 'string') return
+    this.#asked.value = moment
+  }
+
   #receive(message: MomentMessage): void {
-    if (message.kind === 'ask') this.#asked.value = message.moment
+    if (message.kind === 'ask') this.#learn(message.moment)
     else if (message.kind === 'roll-call') {
       const asked = this.#asked.peek()
       if (asked !== null) this.ask(asked)

@@ -5,7 +5,7 @@ import { VoteResult } from '../../components/class/vote-result.tsx'
 import { useFittedText } from '../../components/hooks/use-fitted-text.ts'
 import { texts } from '#text/projector'
 import { voteKeysOf } from '../../model/vote-keys.ts'
-import { InstructorText } from '../../components/slides/instructor-text.tsx'
+import { InstructorText, splitDetails } from '../../components/slides/instructor-text.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { momentChannel } from '../../model/replay/moment-channel.ts'
@@ -37,21 +37,24 @@ export function PollOptions({ options }: Pick<QuestionView, 'options'>) {
 
 /**
  * Returns the picture of the moment that a question is about, and the question's text without the words that stand in
- * for that picture on a laptop. Null if there is no moment, and until it has loaded.
+ * for that picture on a laptop. Null if there is no moment, or it cannot be shown.
  */
 function useMomentPicture(classCode: string, question: QuestionView) {
   const asked = momentChannel.momentOf(classCode, question)
+  const recording = typeof asked?.recording === 'object' ? asked.recording : null
   const loaded = useLoaded(
     async signal => {
-      if (asked === null) return null
+      if (asked === null || recording === null) return null
       // Imported on demand, because it needs the simulation.
-      const { openMoment, MomentPicture } = await import('../replay/projected.tsx')
-      const opened = await openMoment(asked, signal)
-      return opened && { MomentPicture, opened }
+      const replay = await import('../replay/projected.tsx').catch(() => null)
+      const opened = await replay?.openMoment({ recording, fragment: asked.fragment }, signal)
+      return replay && opened ? { MomentPicture: replay.MomentPicture, opened } : 'unavailable'
     },
-    [asked?.recording.text, asked?.fragment],
+    [recording?.text, asked?.fragment],
   )
-  if (asked === null || loaded === null) return null
+  if (asked === null || asked.recording === 'unavailable' || loaded === 'unavailable') return null
+  if (loaded === null)
+    return { picture: <p class="quiet">{texts.loadingPicture}</p>, text: splitDetails(question.text).lead }
   const isCovered = question.disclosure !== asked.uncoveredAt && question.disclosure !== 'answer'
   const picture = (
     <ErrorBoundary resetKey={String(isCovered)}>

@@ -1,10 +1,11 @@
 // Tells the projector views which moment of a replay the class's question is about.
 
 import { signal } from '@preact/signals'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useLayoutEffect } from 'preact/hooks'
 import type { Moment } from '#shared/classroom/lesson/plan.ts'
 import { cueAt, ownMaterialOf } from '#shared/lesson/plans/cues.ts'
 import { sameJson } from '#shared/util/json.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
 import { texts } from '#text/ask-moment'
 import { NewTabLink } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
@@ -28,21 +29,26 @@ function currentMoment(session: InstructorSession): Moment | undefined {
   return cues.find(({ text, options }) => text === question.text && sameJson(options, question.options))?.moment
 }
 
-/** Loads the lesson's current moment. Returns null until then, and if there is none or it cannot be shown. */
-function useLessonMoment(session: InstructorSession): RecordedMoment | null {
+/** Returns the last disclosure of a vote. A question without a right answer ends with its votes. */
+export const finalDisclosureOf = ({ correctAnswer }: QuestionView) => (correctAnswer === null ? 'votes' : 'answer')
+
+/** Loads the lesson's current moment. Returns null if there is none. */
+function useLessonMoment(session: InstructorSession) {
   const moment = currentMoment(session)
   const isLost = session.link.state.value === 'lost'
   const loaded = useLoaded(
     async signal => {
       if (moment === undefined || isLost) return null
       // Imported on demand, because it needs the simulation.
-      const { loadClassRecording } = await import('../../replay/load-class-recording.ts')
-      return { recording: await loadClassRecording(session.code, moment.recording, signal) }
+      const loader = await import('../../replay/load-class-recording.ts').catch(() => null)
+      return { recording: loader && (await loader.loadClassRecording(session.code, moment.recording, signal)) }
     },
     [moment?.recording, isLost],
   )
   useEffect(() => void (isUnavailable.value = loaded?.recording === null), [loaded])
-  return moment && loaded?.recording ? { recording: loaded.recording, fragment: moment.fragment } : null
+  if (moment === undefined || isLost) return null
+  const recording = loaded === null ? 'loading' : (loaded.recording ?? 'unavailable')
+  return { recording, fragment: moment.fragment } as const
 }
 
 /** Projects the moment of the current question, which comes from the lesson or from a projected replay. */
@@ -52,10 +58,10 @@ export function MomentProjection({ session }: { session: InstructorSession }) {
   const fromLesson = useLessonMoment(session)
   const moment = fromReplay !== null && fromReplay.text === question?.text ? fromReplay.moment : fromLesson
   const vote = question && firstVoteOf(question)
-  // A question without a right answer ends with its votes.
-  const uncoveredAt = question?.correctAnswer === null ? 'votes' : 'answer'
-  useEffect(() => {
-    if (moment === null || vote === null) return
+  const uncoveredAt = question && finalDisclosureOf(question)
+  // A plain effect would wait for a timer, which a hidden tab delays by up to a second.
+  useLayoutEffect(() => {
+    if (moment === null || vote === null || uncoveredAt === null) return
     const { recording, fragment } = moment
     momentChannel.ask({ classCode: session.code, vote, uncoveredAt, recording, fragment })
   }, [moment?.recording, moment?.fragment, vote, uncoveredAt])

@@ -118,6 +118,16 @@ describe('the moment of a vote', () => {
     expect(projector.momentOf('GHJKLM', vote(3))).toBeNull()
   })
 
+  test('is announced while it loads, and stays when another view loads it again', () => {
+    const projector = openTab()
+    const seen = (['loading', recording, 'loading'] as const).map(state => {
+      openTab().ask({ ...asked, recording: state })
+      vi.runAllTimers()
+      return projector.momentOf('ABCDEF', vote(3))?.recording
+    })
+    expect(seen).toEqual(['loading', recording, recording])
+  })
+
   test('reaches a tab that opens later, as does the offer of a replay', () => {
     openTab().ask(asked)
     openTab().offer(offered)

@@ -15,7 +15,7 @@ import type { SessionProps, InstructorSession } from '../../state/session.ts'
 import { selectedCluster } from '../../state/session.ts'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
 import { momentChannel } from '../../../../model/replay/moment-channel.ts'
-import { askedFromReplay } from '../moment.tsx'
+import { askedFromReplay, finalDisclosureOf } from '../moment.tsx'
 import { headlineOf } from '../names.ts'
 import { canBeAsked, EMPTY_QUESTION, withoutEmptyOptions } from '../material/parts.tsx'
 import { unaskedQuestions } from '../round-questions.ts'
@@ -150,7 +150,7 @@ interface VotePanelProps {
 function VotePanel({ session, question, inRound }: VotePanelProps) {
   const { open, disclosure, correctAnswer, firstVote } = question
   const advice = currentAdvice(question)
-  const isFullyRevealed = disclosure === (correctAnswer === null ? 'votes' : 'answer')
+  const isFullyRevealed = disclosure === finalDisclosureOf(question)
   const send = (command: InstructorCommand) => (): void => void session.command(command)
   const closeAndSend = (command: InstructorCommand) => (): void => {
     session.closeSheet()
