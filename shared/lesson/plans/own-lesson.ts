@@ -25,16 +25,17 @@ export const stepOfQuestion = (question: QuestionCue): LessonStep => ({
   cues: [question],
 })
 
-/** Returns a lesson of 15 minutes: Join, a round and its debrief. */
-export const newLesson = (missionId: string): LessonPlan => ({
+/** Returns a lesson with no step but Join. */
+export const emptyLesson = (missionId: string): LessonPlan => ({
   format: LESSON_FORMAT,
   ready: OWN_LESSON,
   mission: { missionId },
-  steps: [
-    { kind: 'orient', minutes: JOIN_MINUTES, cues: [{ kind: 'code' }] },
-    ...stepsOfRound({ kind: 'round', minutes: ROUND_MINUTES_DEFAULT }),
-  ],
+  steps: [{ kind: 'orient', minutes: JOIN_MINUTES, cues: [{ kind: 'code' }] }],
 })
+
+/** Returns a lesson of 15 minutes: Join, a round and its debrief. */
+export const newLesson = (missionId: string): LessonPlan =>
+  appendRound(emptyLesson(missionId), { kind: 'round', minutes: ROUND_MINUTES_DEFAULT })
 
 /** Adds steps before those that close the lesson. The result may exceed the limits that `parseLessonPlan` checks. */
 function appendSteps(plan: LessonPlan, added: readonly LessonStep[]): LessonPlan {

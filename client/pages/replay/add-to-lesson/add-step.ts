@@ -1,7 +1,7 @@
 // Adds a question or a round to one of a class's lessons, from a page that is not the class's own.
 
 import type { CueOrigins, LessonPlan, QuestionCue, RoundCue } from '#shared/classroom/lesson/plan.ts'
-import { appendQuestion, appendRound, newLesson, stepsOfRound } from '#shared/lesson/plans/own-lesson.ts'
+import { appendQuestion, appendRound, emptyLesson } from '#shared/lesson/plans/own-lesson.ts'
 import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { texts } from '#text/add-to-lesson'
@@ -19,6 +19,7 @@ export type LessonTarget = { kind: 'running' } | { kind: 'saved'; title: string 
 export interface AddedStep {
   plan: LessonPlan
   step: number
+  isNew: boolean
   note: string | null
 }
 
@@ -28,13 +29,6 @@ const append = (plan: LessonPlan, cue: AddedCue): LessonPlan =>
   cue.kind === 'round' ? appendRound(plan, cue) : appendQuestion(plan, cue)
 
 const cuesOf = ({ steps }: LessonPlan) => steps.flatMap(({ cues }) => cues)
-
-/** Returns a new lesson with the cue. A round takes the place of the one that a new lesson has. */
-function newLessonWith(missionId: string, cue: AddedCue): LessonPlan {
-  const plan = newLesson(missionId)
-  if (cue.kind === 'question') return appendQuestion(plan, cue)
-  return { ...plan, steps: [...plan.steps.filter(({ kind }) => kind === 'orient'), ...stepsOfRound(cue)] }
-}
 
 /** Relies on `append` leaving the other cues the same objects. */
 function originsOf(before: LessonPlan, after: LessonPlan): CueOrigins {
@@ -64,9 +58,9 @@ export async function addStep(session: InstructorSession, target: LessonTarget, 
       ? savedLessons.peek().find(({ title }) => title === target.title)
       : target.kind === 'running'
         ? running?.plan
-        : newLesson(target.missionId)
+        : emptyLesson(target.missionId)
   if (before === undefined) return { ok: false, reason: texts.gone }
-  const changed = target.kind === 'new' ? newLessonWith(target.missionId, cue) : append(before, cue)
+  const changed = append(before, cue)
   const parsed = parseLessonPlan(JSON.stringify(changed))
   if (!parsed.ok) return { ok: false, reason: formatLessonPlanError(parsed.error) }
   const { plan } = parsed
@@ -77,7 +71,7 @@ export async function addStep(session: InstructorSession, target: LessonTarget, 
     const saved = await saveLesson(session, plan, before)
     if (!saved.ok) return saved
     if (target.kind === 'saved') moveDraft(before, saved.value, cue, origins)
-    return { ok: true, value: { plan: saved.value, step, note: null } }
+    return { ok: true, value: { plan: saved.value, step, isNew: target.kind === 'new', note: null } }
   }
   const isAccepted = await session.command({ kind: 'session-edit', plan, origins })
   if (!isAccepted) return { ok: false, reason: session.notice.peek() ?? texts.gone }
@@ -87,6 +81,6 @@ export async function addStep(session: InstructorSession, target: LessonTarget, 
   const passedNote = running.at.step >= step ? texts.passed : null
   return {
     ok: true,
-    value: { plan, step, note: saved?.ok === false ? texts.notSaved({ why: saved.reason }) : passedNote },
+    value: { plan, step, isNew: false, note: saved?.ok === false ? texts.notSaved({ why: saved.reason }) : passedNote },
   }
 }

@@ -12,6 +12,7 @@ import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { texts } from '#text/add-to-lesson'
 import { texts as controlTexts } from '#text/lesson-controls'
+import { texts as planTexts } from '#text/lesson-plans'
 import { texts as replayTexts } from '#text/replay'
 import { NewTabLink } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
@@ -21,13 +22,16 @@ import { momentAt } from '../../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../../model/replay/navigator.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { lessonPath } from '../../../navigation/lesson-address.ts'
+import { pathTo } from '../../../navigation/paths.ts'
 import type { SavedClass } from '../../../storage/saved-classes.ts'
 import { canBeAsked, withoutEmptyOptions } from '../../instructor/lesson/material/parts.tsx'
 import { QuestionEditor } from '../../instructor/lesson/material/question-editor.tsx'
 import { planName } from '../../instructor/lesson/names.ts'
 import { refreshLessons, savedLessons } from '../../instructor/lesson/saved-lessons.ts'
-import { InstructorSession } from '../../instructor/state/session.ts'
+import { ReplaceLessonDialog, startLesson } from '../../instructor/lesson/start-lesson.tsx'
+import type { InstructorSession } from '../../instructor/state/session.ts'
 import { cueOfRound, faultsOfRound } from '../round-faults.ts'
+import { useInstructorSession } from '../use-instructor-session.ts'
 import { addStep } from './add-step.ts'
 import type { AddedCue, AddedStep, LessonTarget } from './add-step.ts'
 import '../../instructor/lesson/poll/poll.css'
@@ -72,9 +76,8 @@ function FaultList({ mission, plan: { steps }, nodes, refusal }: ReturnType<type
 }
 
 /** Connects to a class and lists the lessons that can take a step: the running one, the saved ones and a new one. */
-function useLessons({ code, secret }: SavedClass, missionId: string) {
-  const session = useMemo(() => new InstructorSession(code, secret), [code])
-  useEffect(() => () => session.close(), [session])
+function useLessons(savedClass: SavedClass, missionId: string) {
+  const session = useInstructorSession(savedClass)
   const fetched = useLoaded(() => refreshLessons(session), [session])
   const running = session.runningPlan.value?.plan
   // A class that has ended refuses the connection, and still has its saved lessons.
@@ -88,22 +91,33 @@ function useLessons({ code, secret }: SavedClass, missionId: string) {
   return { session, choices, isLoaded, error: fetched?.ok === false ? fetched.reason : null }
 }
 
-function Added({ code, added, onClose }: { code: string; added: AddedStep; onClose: () => void }) {
+function Added({ session, added, onClose }: { session: InstructorSession; added: AddedStep; onClose: () => void }) {
+  const { code } = session
   const title = planName(added.plan)
   const box = useRef<HTMLDivElement>(null)
   // The pressed button is gone.
   useEffect(() => box.current?.focus(), [])
+  const canStart = added.isNew && session.link.state.value !== 'refused'
+  const start = async (): Promise<void> => {
+    if ((await startLesson(session, added.plan)) === 'started') location.assign(pathTo(`/instructor#${code}`))
+  }
   return (
     <div class="add-to-lesson" ref={box} tabIndex={-1}>
       <p role="status">
-        {texts.added({ title, step: added.step + 1 })} {added.note}
+        {texts.added({ title, step: added.step + 1 })} {added.note} {session.notice.value}
       </p>
       <div class="instructor-row">
-        <NewTabLink class="button button-primary" href={lessonPath(code, title)}>
+        {canStart && (
+          <Button kind="primary" icon="play" onClick={() => void start()}>
+            {planTexts.edit.start}
+          </Button>
+        )}
+        <NewTabLink class={`button button-${canStart ? 'plain' : 'primary'}`} href={lessonPath(code, title)}>
           {texts.openLesson}
         </NewTabLink>
         <Button onClick={onClose}>{texts.back}</Button>
       </div>
+      <ReplaceLessonDialog />
     </div>
   )
 }
@@ -125,7 +139,7 @@ function AddForm({ navigator, id, classes, onClose }: AddToLessonProps) {
   const [chosenTarget, setChosenTarget] = useState<LessonTarget | null>(null)
   const [outcome, setOutcome] = useState<Awaited<ReturnType<typeof addStep>> | null>(null)
   const isAdding = useRef(false)
-  if (outcome?.ok) return <Added code={session.code} added={outcome.value} onClose={onClose} />
+  if (outcome?.ok) return <Added session={session} added={outcome.value} onClose={onClose} />
 
   const target = chosenTarget ?? choices[0]?.target
   const isQuestion = id !== null && kind === 'question'
