@@ -36,12 +36,13 @@ interface ProjectorLayoutProps {
   navigator: ReplayNavigator
   moment: ShownMoment
   story: StoryState
-  /** The controls, if this tab follows no other. */
+  /** The controls of the header and those below, if this tab follows no other. */
+  tools?: ComponentChildren
   children?: ComponentChildren
 }
 
 /** Lays a moment or its story out for a projector. A mistake's answer is covered until it is revealed. */
-export function ProjectorLayout({ navigator, moment, story, children }: ProjectorLayoutProps) {
+export function ProjectorLayout({ navigator, moment, story, tools, children }: ProjectorLayoutProps) {
   const { atMs, node, step, isRevealed } = navigator.position
   const isCovered = isQuestionForClass(moment) && !isRevealed && step === null
   const headline = step === null ? moment.headline : (story.story?.title ?? moment.headline)
@@ -54,6 +55,7 @@ export function ProjectorLayout({ navigator, moment, story, children }: Projecto
             <time class="mono">{formatClock(atMs, 'm:ss')}</time> {isCovered ? texts.question({ node }) : headline}
           </h1>
           <p>{topicHeading(navigator.round.mission.id).name}</p>
+          {tools}
         </header>
         {step === null ? (
           <MomentView navigator={navigator} moment={moment} ownNode={null} isProjected isCovered={isCovered} />

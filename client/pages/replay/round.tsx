@@ -5,6 +5,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { texts } from '#text/replay'
 import { currentFragment } from '../../boot/query-copy.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 import { Button, InvariantStatusIcon, SegmentedControl } from '../../components/index.ts'
 import { parseReplayFragment, replayFragment } from '../../model/replay/address.ts'
@@ -18,6 +19,7 @@ import { replayWarnings } from '../../model/replay/replay-text.ts'
 import { ReplayLists } from '../../model/replay/rows.ts'
 import { leaveFullScreen } from '../../navigation/full-screen.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
+import { findSavedClass } from '../../storage/saved-classes.ts'
 import { useReplayKeys } from './keys.ts'
 import { MomentList, NodeTabs } from './moment-list.tsx'
 import { MomentView } from './moment-view.tsx'
@@ -26,6 +28,8 @@ import { ProjectorLayout, useMoment } from './projected.tsx'
 import { StoryView, useStory } from './story.tsx'
 import { openList, ReplayTopBar } from './top-bar.tsx'
 import type { OpenedRound } from './top-bar.tsx'
+
+const LazyAskClass = lazyComponent(async () => (await import('./ask-class.tsx')).AskClass)
 
 /** Safari refuses more than 100 changes of the URL in 30 seconds. */
 const ADDRESS_INTERVAL_MS = 400
@@ -150,9 +154,13 @@ export function RoundPage(props: OpenedRound) {
       {step === null ? story.label : texts.story.close}
     </Button>
   )
+  const savedClass = useMemo(() => findSavedClass(info?.classCode ?? ''), [info])
+  const askClass = savedClass && (isProjectedHere || projection.state.value === 'followed') && (
+    <LazyAskClass {...{ savedClass, recording, navigator, moment, isProjectedHere }} />
+  )
   if (isProjectedHere)
     return (
-      <ProjectorLayout navigator={navigator} moment={moment} story={story}>
+      <ProjectorLayout navigator={navigator} moment={moment} story={story} tools={askClass}>
         <footer class="replay-footer">
           <Button kind="quiet" icon="exit" onClick={leaveProjector}>
             {texts.projector.leave}
@@ -200,6 +208,7 @@ export function RoundPage(props: OpenedRound) {
           <h2 aria-live={navigator.clock.playing.value ? 'off' : 'polite'} aria-atomic="true">
             <time class="mono">{formatClock(atMs, 'm:ss')}</time> {story.story?.title ?? moment.headline}
           </h2>
+          {askClass}
           {storyButton}
         </div>
         <div class="replay-phone-panes">

@@ -5,6 +5,7 @@ import { texts } from '#text/add-to-lesson'
 import { texts as momentText } from '#text/ask-moment'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as planText } from '#text/lesson-plans'
+import { texts as projectorText } from '#text/projector'
 import { texts as replayText } from '#text/replay'
 import { texts as voteText } from '#text/vote'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
@@ -73,12 +74,54 @@ describe('a moment of a past round as a question', () => {
     await press(replay, replayText.projector.stop)
   })
 
+  test.each(['another tab', 'its own tab'])('is asked from a replay that is projected in %s', async where => {
+    const { view, projector, replay, student } = await openScreens(`In-${where.slice(0, 3)}`)
+    const isOwnTab = where === 'its own tab'
+    await view.close()
+    if (isOwnTab) await projector.close()
+    await press(replay, replayText.projector.start)
+    await press(replay, controlText.poll.sendAfter)
+    await student.locator('.question-options button').first().click()
+    if (!isOwnTab) await projector.locator(SEEN).waitFor()
+    await replay.getByRole('button', { name: voteText.debrief }).waitFor()
+    await expectLayoutFits(replay, PROJECTORS)
+    expect(await findAxeViolations(replay)).toEqual([])
+    await press(replay, voteText.debrief)
+    await student.locator('.vote').waitFor()
+    if (!isOwnTab) await projector.locator(TRUTH).waitFor()
+    await press(replay, controlText.poll.takeOff)
+    await student.locator('.question').waitFor({ state: 'detached' })
+  })
+
+  test('starts as a lesson of its own, and has no summary on the projector while the picture loads', async () => {
+    const { projector, replay, view, student } = await openScreens('Cai')
+    await view.close()
+    await press(replay, replayText.tools.addToLesson)
+    await replay.locator('dialog [type="submit"]:not([aria-disabled])').click()
+    await press(replay, planText.edit.start)
+    await replay.locator('.instructor').waitFor()
+    const { plan } = instructor.all('session').at(-1)!.running!
+    expect(plan.steps.map(({ kind }) => kind)).toEqual(['orient', 'discuss'])
+
+    let release = (): void => {}
+    const held = new Promise<void>(resolve => (release = resolve))
+    await replay.route(`**/api/recordings/${recordingId}`, route => held.then(() => route.continue()))
+    await replay.locator('.frame-next').click()
+    await projector.getByText(projectorText.loadingPicture).waitFor()
+    expect(await projector.locator('.question-details').count()).toBe(0)
+    await student.locator('.question-details').waitFor()
+    release()
+    await projector.locator(SEEN).waitFor()
+    await expectOk(instructor.command({ kind: 'session', plan: null }))
+  })
+
   test('goes from the replay into a lesson, and is covered on the projector until the answer', async () => {
     const { view, projector, replay, student } = await openScreens('Ben')
     await press(replay, replayText.tools.addToLesson)
     const text = await replay.getByRole('textbox', { name: controlText.poll.question }).inputValue()
     const [card = '', board = ''] = text.split('\n\n')
     expect(await findAxeViolations(replay)).toEqual([])
+    await replay.getByLabel(texts.lesson, { exact: true }).selectOption({ label: texts.newLesson })
     await press(replay, texts.add)
     const [editor] = await Promise.all([
       view.context().waitForEvent('page'),
