@@ -4,11 +4,11 @@ import { texts } from '#text/outages'
 import { NewTabLink } from '../controls.tsx'
 import './outage-note.css'
 
-/** An outage's story, the link to its source, and what our version simplifies. */
+/** An outage's story, the link to its source, what our version simplifies, and its cure. */
 export function OutageNote({ id }: { id: string }) {
   const source = findOutage(id)?.source
   if (source === undefined) return null
-  const { story, simplification } = describeOutage(id)
+  const { story, simplification, cure, cureNote } = describeOutage(id)
   return (
     <div class="outage-note">
       <p>
@@ -16,6 +16,9 @@ export function OutageNote({ id }: { id: string }) {
       </p>
       <p class="outage-simplification">
         <b>{texts.simplified}</b> {simplification}
+      </p>
+      <p>
+        <b>{texts.ourCure}</b> {cure}. {cureNote}
       </p>
     </div>
   )
