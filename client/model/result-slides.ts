@@ -58,6 +58,12 @@ export function discussionOf(
 
 export const resultSlide = (part: ResultPart): ResultSlide => ({ kind: 'result', part })
 
+/** Tells the class which real outage it has played. As a frame of the chart, it needs no cue in a lesson. */
+export const OUTAGE_SLIDE: ResultSlide = { kind: 'result', part: 'chart', frame: 1 }
+
+export const isOutageSlide = (slide: ResultSlide | null): boolean =>
+  slide?.part === OUTAGE_SLIDE.part && slide.frame === OUTAGE_SLIDE.frame
+
 /** Returns the index of the frame that a story's slide shows. */
 export const frameIndexOf = ({ frame = 0 }: ResultSlide, frameCount: number): number =>
   Math.max(0, Math.min(frame, frameCount - 1))

@@ -59,6 +59,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     position,
     chosen,
   } = (phase === 'debrief' ? record.playing?.setup : undefined) ?? record.setup
+  const outage = phase === 'debrief' && record.playing?.chaos ? record.playing.outage : undefined
   const service = scores.projectorService()
   const challenge = session.challenges.overview()
   return {
@@ -73,6 +74,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     mission,
     ...(position === undefined ? {} : { position }),
     ...(lobby.lacksMissionFaults && { lacksMissionFaults: true }),
+    ...(outage === undefined ? {} : { outage }),
     ...(stage === undefined ? {} : { stage }),
     level,
     ...(chosen === undefined ? {} : { chosen }),

@@ -358,6 +358,8 @@ export interface ProjectorView {
   position?: string
   /** Present if the round has other faults than the mission's plan, or none. */
   lacksMissionFaults?: true
+  /** Only in a debrief: the id of the outage whose faults the round had. */
+  outage?: string
   stage?: Stage
   level: Level
   /** The cluster-wide parameters that differ from their defaults. */

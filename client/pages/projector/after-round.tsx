@@ -3,11 +3,12 @@ import type { ResultSlide } from '#shared/classroom/lesson/slides.ts'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
+import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { PositionPicture, usePositionOutcomes, VerdictCounts } from '../../components/position/closing.tsx'
 import type { PositionProps } from '../../components/position/closing.tsx'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
-import { discussionOf, frameIndexOf, resultSlide } from '../../model/result-slides.ts'
+import { discussionOf, frameIndexOf, isOutageSlide, resultSlide } from '../../model/result-slides.ts'
 import { texts } from '#text/projector'
 import { voteScreenOf } from '#shared/review/story/vote-screen.ts'
 import { ballotOf } from '#shared/review/story/vote.ts'
@@ -23,6 +24,8 @@ import { voteKeysOf } from '../../model/vote-keys.ts'
 import './vote.css'
 
 const t = texts.ballot
+
+const LazyOutage = lazyComponent(async () => (await import('./outage.tsx')).ProjectorOutage)
 
 interface PositionClosingProps extends PositionProps {
   view: ProjectorView
@@ -73,7 +76,7 @@ interface ProjectorDebriefProps {
   stories: readonly ClassStory[] | 'pending'
 }
 
-/** The projector view after a round: the chart, the vote, its answer, and the story. */
+/** The projector view after a round: the chart, a real outage, the vote, its answer, and the story. */
 export function ProjectorDebrief({ view, slide: selected, stories }: ProjectorDebriefProps) {
   const { question } = view
   const mission = getMissionIfLoaded(view.mission) ?? undefined
@@ -81,6 +84,8 @@ export function ProjectorDebrief({ view, slide: selected, stories }: ProjectorDe
   const slide = slideDuring(question, selected ?? resultSlide('chart'))
   const { part } = slide
 
+  if (isOutageSlide(slide) && view.outage !== undefined && mission !== undefined)
+    return <LazyOutage id={view.outage} mission={mission} clusters={view.clusters} />
   if (part === 'chart' || mission === undefined) {
     const clusters = view.clusters.flatMap(({ result }) => result ?? [])
     return (

@@ -23,7 +23,10 @@ export interface ResultSlide {
   part: ResultPart
   /** The index of the chosen story among the round's. It stays chosen for the round's later result slides. */
   story?: number
-  /** The index of the story's frame. Any index beyond its end means the last. Default: 0. */
+  /**
+   * The index of the story's frame. Any index beyond its end means the last. After a real outage, the chart has a
+   * second frame, which tells the outage. Default: 0.
+   */
   frame?: number
 }
 

@@ -3,6 +3,7 @@ import { describeOutage } from '#shared/describe/outage.ts'
 import { appendRound, newLesson } from '#shared/lesson/plans/own-lesson.ts'
 import { texts } from '#text/fault-list'
 import { texts as instructorText } from '#text/instructor'
+import { texts as lessonText } from '#text/lesson-plans'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { advanceToSimTime, makePlan, partitionStep, startedFaults } from '../../server/harness/chaos.ts'
 import { startRound, until } from '../../server/harness/classroom.ts'
@@ -84,7 +85,7 @@ describe('the list of faults of a single round', { tags: 'slow' }, () => {
     await other.find('.faults-field .outage-note')
   })
 
-  test("tells only the instructor an outage's story in the debrief, with the way to its cure", async () => {
+  test("projects an outage after the chart, and gives the instructor the way to its cure", async () => {
     const { instructor, students, command, endRound, openView } = await openClass(site, 5)
     await command({ kind: 'outage', id: 'github-2018' })
     await command({ kind: 'brief' })
@@ -95,6 +96,13 @@ describe('the list of faults of a single round', { tags: 'slow' }, () => {
     await view.find('.notes > div > .outage-note', describeOutage('github-2018').story)
     await view.find('.notes a[href$="/bots#outage=github-2018"]')
     expect(students[0]!.all('recordings').at(-1)).not.toHaveProperty('outage')
+
+    await view.user.click(await view.find('.frame-next', lessonText.next.outage))
+    const { title, cure, finding } = describeOutage('github-2018')
+    await view.find('.projector-outage h1', title)
+    await view.find('.projector-outage .outage-note', cure)
+    await view.find('.projector-outage footer', finding({ value: 0 }))
+    await view.find('.frame-next', lessonText.results.cause)
   })
 
   test("disables a saved lesson's round that needs other nodes, with the reason", async () => {

@@ -20,6 +20,20 @@ test('the projector view gets no fault or badge, even while a cluster is project
   expect(JSON.stringify(before)).not.toMatch(/fault|badge|isLeader/i)
 })
 
+test('the projector view learns of an outage only once its round is over', async () => {
+  const server = await startHeldServer()
+  const { opened, instructor } = await createTestClass(server.url, 5)
+  const fetchOutage = async () =>
+    (await httpRequest<ProjectorView>(server.url, `/api/projector/${opened.code}`, { keys: [opened.secret] })).body.outage
+  await server.apply(instructor.command({ kind: 'outage', id: 'github-2010' }))
+  await server.apply(instructor.command({ kind: 'brief' }))
+  expect(await fetchOutage()).toBeUndefined()
+  await server.apply(instructor.command({ kind: 'start', chaos: true }))
+  expect(await fetchOutage()).toBeUndefined()
+  await server.apply(instructor.command({ kind: 'end' }))
+  await expect.poll(fetchOutage).toBe('github-2010')
+})
+
 test.each([
   ['open', 'nickname'],
   ['locked', 'earlier-name'],

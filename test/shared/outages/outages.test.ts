@@ -2,6 +2,7 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
+import { describeClassFinding } from '#shared/describe/outage.ts'
 import { missions } from '#shared/missions/index.ts'
 import { outages } from '#shared/outages/index.ts'
 import { measureBots } from './runs.ts'
@@ -26,4 +27,13 @@ describe.each(outages)('the outage $id', outage => {
     onTestFinished(() => void vi.restoreAllMocks())
     expect(measureBots(outage, 'before')).toBeLessThan(point.min)
   })
+})
+
+test.each([
+  [[2], 'In your round: a leader was deposed 2 times.'],
+  [[0, 0], 'In your round: no leader was deposed.'],
+  [[1, 0, 3], 'It happened in 2 of 3 clusters. In cluster 2: a leader was deposed 3 times.'],
+])('a class whose clusters measured %j is told “%s”', (values, sentence) => {
+  const clusters = values.map((value, index) => ({ name: `cluster ${index}`, value }))
+  expect(describeClassFinding('cloudflare-2020', clusters)).toBe(sentence)
 })

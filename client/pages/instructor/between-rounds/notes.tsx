@@ -12,6 +12,7 @@ import { texts as resultText } from '#text/results'
 import { ConceptCardSources } from '../../../components/cards/card-notes.tsx'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { IncidentSummary } from '../../../components/incident.tsx'
+import { isOutageSlide } from '../../../model/result-slides.ts'
 import type { StoryFrame } from '../../../model/result-slides.ts'
 import { lazyComponent } from '../../../components/hooks/use-loaded.ts'
 import { Button, DescriptionList, LinkButton } from '../../../components/index.ts'
@@ -41,6 +42,7 @@ import { LinkedPlanOffer, MissionField } from '../setup/setup.tsx'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { PrivateNotes, QuestionNotes } from '../lesson/material/parts.tsx'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
+import { currentResultSlide } from './played-round.ts'
 import type { PlayedProps, PlayedRound } from './played-round.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 
@@ -156,7 +158,7 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
         <Note title={lessonPlanText.notes.pausedVote} text={`${pausedVote.question} ${pausedVote.answer}`} />
       )}
       {voted?.vote && <IfYouHear replies={repliesTo(voted.vote)} />}
-      {currentResultPart(lobby) === 'chart' && (
+      {currentResultPart(lobby) === 'chart' && !isOutageSlide(currentResultSlide(lobby)) && (
         <div>
           {played?.mission.play.resultLabels === undefined && (
             <Note title={texts.chart.question} text={texts.chart.answer} />

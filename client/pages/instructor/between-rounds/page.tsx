@@ -5,6 +5,7 @@ import { elapsedMinutes, plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import { cueAt } from '#shared/lesson/plans/cues.ts'
 import { shownAttackOf } from '#shared/lesson/plans/puzzle-step.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import { isOutageSlide } from '../../../model/result-slides.ts'
 import type { StoryFrame } from '../../../model/result-slides.ts'
 import { texts } from '#text/between-rounds'
 import { texts as lessonPlanText } from '#text/lesson-plans'
@@ -17,10 +18,11 @@ import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { Seating } from '../lobby/seating.tsx'
 import type { ProjectedChallenge } from '../lesson/challenge.ts'
 import { currentGuidance } from '../lesson/names.ts'
-import { currentResultPart, useNavigation } from '../lesson/navigation.ts'
+import { currentResultPart, isOutageNext, useNavigation } from '../lesson/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { BetweenRoundsDrawer } from './drawer.tsx'
+import { currentResultSlide } from './played-round.ts'
 import { ClusterSummary, PageLink, playReplay, ResultList } from './results.tsx'
 import { ErrorBoundary, IsolatedPanels } from '../../../components/error-boundary.tsx'
 import { tryOrReport } from '../../../boot/report-errors.ts'
@@ -45,7 +47,8 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
     lobby.isTrialRound === true &&
     session.runningPlan.value === null &&
     session.question.value === null &&
-    currentResultPart(lobby) === 'chart'
+    currentResultPart(lobby) === 'chart' &&
+    !isOutageNext({ ...props, played })
   const replay = {
     label: played === null ? lessonPlanText.next.wait : texts.playReplay,
     run: () => playReplay(session),
@@ -155,6 +158,7 @@ function currentPrompt(
   if (challenge?.overview?.status === 'closed') return say(texts.say.solution)
   const isPlanned = running !== null && cueAt(running.plan, running.at)?.kind === 'challenge'
   if (challenge !== null && !isPlanned) return say(texts.say.challenge)
+  if (isOutageSlide(currentResultSlide(lobby))) return say(texts.say.outage)
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '') return say(planned)
   const part = currentResultPart(lobby)

@@ -1,6 +1,7 @@
 // Determines what Next and Back do outside a round. A lesson plan has its own order of cues. Without one, the order
 // is: lobby, briefing, round, chart, cause with its vote, answer, story, and the next briefing. A story takes one press
-// for each of its frames. A challenge is closed by one press, and then has a story too.
+// for each of its frames. A real outage is told after the chart. A challenge is closed by one press, and then has a
+// story too.
 
 import type { CuePosition, ResolvedCue, RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { RESULT_PARTS, STORY_FRAME_MAX } from '#shared/classroom/lesson/slides.ts'
@@ -24,7 +25,7 @@ import { shownAttackOf } from '#shared/lesson/plans/puzzle-step.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { useKeyActions } from '../../../keys/bindings.ts'
-import { adjacentFrame, adjacentPart, frameIndexOf, resultSlide } from '../../../model/result-slides.ts'
+import { adjacentFrame, adjacentPart, frameIndexOf, isOutageSlide, OUTAGE_SLIDE, resultSlide } from '../../../model/result-slides.ts'
 import { texts } from '#text/lesson-plans'
 import { texts as voteTexts } from '#text/vote'
 import { currentResultSlide, usePlayedRound } from '../between-rounds/played-round.ts'
@@ -179,6 +180,15 @@ export function nextPollAction(session: InstructorSession, question: QuestionVie
     : finish
 }
 
+/** Returns whether the round's real outage is told next. If the lesson has a chart still to come, it follows that. */
+export function isOutageNext({ session, lobby, played }: NavigationProps): boolean {
+  const slide = currentResultSlide(lobby)
+  if (played?.outage === undefined || slide?.part !== 'chart' || isOutageSlide(slide)) return false
+  const running = session.runningPlan.value
+  const isBeforeChart = running !== null && resultPartAt(running, running.at) === null
+  return !isBeforeChart || resultPartsFrom(running.plan, running.at, 1)[0] !== 'chart'
+}
+
 function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip'> {
   const { session, lobby, played } = props
   const question = session.question.value
@@ -206,6 +216,7 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
     const dismiss = commandAction(session, texts.next.dismiss, { kind: 'dismiss' })
     return { next: nextPollAction(session, question, dismiss), skip: null }
   }
+  if (isOutageNext(props)) return { next: commandAction(session, texts.next.outage, show(OUTAGE_SLIDE)), skip: null }
   const isStoryPending = part === 'story' && (played === null || played.isPending)
   const nextFrame = isStoryPending ? waitAction() : frameAction(props, 1)
   if (nextFrame !== null) return { next: nextFrame, skip: skipAction(props, texts.next.skipStory) }
@@ -358,6 +369,7 @@ function backAction(props: NavigationProps): NavAction | null {
   const previousFrame = frameAction(props, -1)
   if (previousFrame !== null) return { ...previousFrame, label }
   const slide = currentResultSlide(lobby)
+  if (isOutageSlide(slide)) return moveAction(session, label, show(resultSlide('chart')))
   if (running !== null && !isBehindPlan(running, slide)) return backInPlanAction(props, running)
   if (lobby.phase === 'briefing') return { label, run: () => returnToLobby({ session, lobby }) }
   const previous = slide && adjacentPart(slide, -1, hasQuestion(played))
