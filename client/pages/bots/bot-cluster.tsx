@@ -158,14 +158,22 @@ export function RunColumns({ setup, onChange, ...run }: SetupChoice & RunProps) 
   return (
     <>
       <ClusterFields {...fields} onChange={onChange} />
-      <div class="bots-comparison">
-        <p role="status">{describeRuns(mission, status)}</p>
-        <CureButton {...fields} onChange={onChange} />
-      </div>
+      <Comparison {...run} setup={fields.setup} onChange={onChange} />
       <RunCluster {...run}>
         <FaultFields {...fields} onChange={onChange} />
       </RunCluster>
     </>
+  )
+}
+
+/** What this run and the earlier ones have shown, and the button for an outage's cure. */
+export function Comparison({ session, status, setup, onChange }: SetupChoice & RunProps) {
+  const { mission } = requireRound(session)
+  return (
+    <div class="bots-comparison">
+      <p role="status">{describeRuns(mission, status)}</p>
+      <CureButton mission={getMissionIfLoaded(setup.missionId) ?? mission} setup={setup} onChange={onChange} />
+    </div>
   )
 }
 

@@ -85,7 +85,7 @@ describe('the list of faults of a single round', { tags: 'slow' }, () => {
     await other.find('.faults-field .outage-note')
   })
 
-  test("projects an outage after the chart, and gives the instructor the way to its cure", async () => {
+  test('projects an outage after the chart, and gives the instructor the way to its cure', async () => {
     const { instructor, students, command, endRound, openView } = await openClass(site, 5)
     await command({ kind: 'outage', id: 'github-2018' })
     await command({ kind: 'brief' })

@@ -24,7 +24,8 @@ test('the projector view learns of an outage only once its round is over', async
   const server = await startHeldServer()
   const { opened, instructor } = await createTestClass(server.url, 5)
   const fetchOutage = async () =>
-    (await httpRequest<ProjectorView>(server.url, `/api/projector/${opened.code}`, { keys: [opened.secret] })).body.outage
+    (await httpRequest<ProjectorView>(server.url, `/api/projector/${opened.code}`, { keys: [opened.secret] })).body
+      .outage
   await server.apply(instructor.command({ kind: 'outage', id: 'github-2010' }))
   await server.apply(instructor.command({ kind: 'brief' }))
   expect(await fetchOutage()).toBeUndefined()

@@ -25,7 +25,14 @@ import { shownAttackOf } from '#shared/lesson/plans/puzzle-step.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { useKeyActions } from '../../../keys/bindings.ts'
-import { adjacentFrame, adjacentPart, frameIndexOf, isOutageSlide, OUTAGE_SLIDE, resultSlide } from '../../../model/result-slides.ts'
+import {
+  adjacentFrame,
+  adjacentPart,
+  frameIndexOf,
+  isOutageSlide,
+  OUTAGE_SLIDE,
+  resultSlide,
+} from '../../../model/result-slides.ts'
 import { texts } from '#text/lesson-plans'
 import { texts as voteTexts } from '#text/vote'
 import { currentResultSlide, usePlayedRound } from '../between-rounds/played-round.ts'

@@ -21,7 +21,7 @@ import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { hasShortForm } from '#shared/lesson/plans/cues.ts'
 import { canPrefillFrom, SHEET_IDS, sheetName } from '#shared/lesson/sheets/ids.ts'
 import { lacksMission } from '#shared/lesson/topics.ts'
-import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
+import { lazyComponent, useLoaded } from '../../../../components/hooks/use-loaded.ts'
 import { getMissionIfLoaded } from '../../../../loader/missions.ts'
 import { texts } from '#text/lesson-plans'
 import { BotSetupFields } from '../../../bots/setup-fields.tsx'
@@ -39,6 +39,8 @@ import { slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes.ts'
 import { InputField } from '../../../../components/input-field.tsx'
 
 const t = texts.edit
+
+const BotsRehearsal = lazyComponent(async () => (await import('./rehearsal.tsx')).BotsRehearsal)
 
 interface StepProps {
   plan: LessonPlan
@@ -183,11 +185,23 @@ export function LateField({ cue, onChange }: { cue: Cue; onChange(cue: Cue): voi
 }
 
 function BotsFields({ setup, onChange }: { setup: BotSetup; onChange(setup: BotSetup): void }) {
+  const [isRehearsing, setRehearsing] = useState(false)
   // While another mission loads, the lists stay, and so does the focus.
   const loaded = useRef<{ mission: Mission; setup: BotSetup } | null>(null)
   const mission = getMissionIfLoaded(setup.missionId)
   if (mission !== null) loaded.current = { mission, setup }
-  return loaded.current && <BotSetupFields {...loaded.current} onChange={onChange} />
+  if (loaded.current === null) return null
+  return (
+    <>
+      <BotSetupFields {...loaded.current} onChange={onChange} />
+      <Button icon="bot" opensDialog onClick={() => setRehearsing(true)}>
+        {texts.rehearsal.open}
+      </Button>
+      {isRehearsing && mission && (
+        <BotsRehearsal mission={mission} planned={setup} onClose={() => setRehearsing(false)} />
+      )}
+    </>
+  )
 }
 
 function PuzzleField(props: { value: string; onChange(id: string): void }) {
