@@ -114,7 +114,7 @@ export class ClassSession implements CommandContext {
   /** The joins of one page load run in order, so that each sees the student whom an earlier one added. */
   readonly #joinQueues = new KeyedQueues()
   readonly #config: ClassSessionOptions
-  /** The progress of the lesson plan that the instructors were last sent. */
+  /** The progress of the lesson that the instructors know. It starts as the stored one, which a join sends. */
   #sentLesson: ClassRecord['session']
   readonly commandDeduplicator: CommandDeduplicator = new CommandDeduplicator(this)
   readonly rounds: RoundLifecycle = new RoundLifecycle(this)
@@ -138,6 +138,7 @@ export class ClassSession implements CommandContext {
 
   constructor(config: ClassSessionOptions) {
     this.#config = config
+    this.#sentLesson = config.record.session
     this.id = config.classId
     this.store = config.store
     this.clock = config.clock

@@ -99,6 +99,17 @@ describe('the end of a lesson', () => {
     })
   })
 
+  test('reaches the instructor if it is the first change after a restart', async () => {
+    const { opened, instructor } = await createTestClass(server.url, 0)
+    await expectOk(instructor.command({ kind: 'session', plan: firstLesson }))
+    await server.stop()
+    await start()
+    const returned = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
+    await returned.first('session', ({ running }) => running !== null)
+    await expectOk(returned.command({ kind: 'session', plan: null }))
+    await expect.poll(() => returned.all('session').at(-1)?.running).toBeNull()
+  })
+
   test('leaves no trace of a false start', async () => {
     const { opened, instructor } = await createTestClass(server.url, 0)
     await expectOk(instructor.command({ kind: 'session', plan: firstLesson }))
