@@ -36,11 +36,11 @@ import { texts } from '#text/replay'
 import { readBearerKeys } from '#server/http/bearer-keys.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
+import { newLesson } from '#shared/lesson/plans/own-lesson.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { RecordingViewer } from '#shared/wire/recording-info.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
-import { partial } from '../../helpers/partial.ts'
 import { errorResponse, stubApi, stubPage, stubStorage } from '../fake-browser.ts'
 
 beforeEach(stubStorage)
@@ -131,8 +131,21 @@ describe('stored work', () => {
     expect(Object.keys(localStorage)).toEqual(others)
   })
 
+  function draftOf(title: string): LessonDraft {
+    const base = { ...newLesson('election'), title }
+    return { base, plan: base, selected: { step: 0 } }
+  }
+
+  test("includes a lesson's draft of version 3.0, with the lesson's faults in its round", () => {
+    const { base, selected } = draftOf('old')
+    const old = { ...base, mission: { ...base.mission, faults: 'none' } }
+    localStorage.setItem('netsplit-lesson-drafts', JSON.stringify([{ base: old, plan: old, selected }]))
+    onTestFinished(() => void (lessonDrafts.value = []))
+    storeDraft(draftOf('new'))
+    expect(lessonDrafts.value[1]?.plan.steps[1]?.cues).toMatchObject([{ kind: 'round', faults: 'none' }])
+  })
+
   test("includes another tab's draft of a lesson after this tab has stored and discarded its own", () => {
-    const draftOf = (title: string) => partial<LessonDraft>({ base: { title } })
     localStorage.setItem('netsplit-lesson-drafts', JSON.stringify([draftOf('theirs')]))
     onTestFinished(() => void (lessonDrafts.value = []))
     storeDraft(draftOf('mine'))
@@ -141,7 +154,6 @@ describe('stored work', () => {
   })
 
   test("includes a lesson's draft that storage refused, after another lesson is edited", () => {
-    const draftOf = (title: string) => partial<LessonDraft>({ base: { title } })
     onTestFinished(() => void (lessonDrafts.value = []))
     vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
       throw new Error('full')
