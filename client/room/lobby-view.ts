@@ -48,6 +48,8 @@ export interface LobbyView {
   missionId: string
   /** The topic of the running lesson if it has no mission. `missionId` is then left from earlier. */
   shortLessonTopic?: string | undefined
+  /** The mission of the running lesson's next round. */
+  nextMissionId?: string | undefined
   stage?: RoundStage | undefined
   level: Level
   clusterSize: number
@@ -98,6 +100,7 @@ export function toLobbyView(state: PlainLobby, nowMs: number, previous: LobbyVie
   return {
     ...fields,
     shortLessonTopic: state.shortLessonTopic || undefined,
+    nextMissionId: state.nextMissionId || undefined,
     chosen: Object.fromEntries(state.chosen.map(({ name, value }) => [name, value])),
     position: state.position || undefined,
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',

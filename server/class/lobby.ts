@@ -30,7 +30,7 @@ import type { Roles } from '#shared/sim/model/types.ts'
 import { nextSoloRoleSeat } from '#shared/classroom/seatings.ts'
 import { nodeIds, nodeCountOf } from '#shared/sim/create-world.ts'
 import { slideWithoutNotes } from '#shared/lesson/markup/notes.ts'
-import { currentFaultsOf, shortLessonTopicOf } from '#shared/lesson/plans/rounds.ts'
+import { currentFaultsOf, nextMissionIdOf, shortLessonTopicOf } from '#shared/lesson/plans/rounds.ts'
 import type { ClassContext } from './context.ts'
 import type { RoundLoader } from './resources/round-loader.ts'
 
@@ -63,6 +63,7 @@ export function lobbyFields({
     isProjectorBlank: record.isProjectorBlank === true,
     missionId: record.setup.missionId,
     shortLessonTopic: (record.session && shortLessonTopicOf(record.session.plan)) ?? '',
+    nextMissionId: (record.session && nextMissionIdOf(record.session)) ?? '',
     stage: record.setup.stage ?? '',
     level: record.setup.level,
     clusterSize: record.setup.clusterSize,

@@ -102,6 +102,8 @@ export const Lobby = schema(
     missionId: t.string(),
     /** The topic of the running lesson if it has no mission, or else ''. `missionId` is then left from earlier. */
     shortLessonTopic: t.string(),
+    /** The mission of the running lesson's next round, or else ''. Only a lesson settles that before the briefing. */
+    nextMissionId: t.string(),
     /** Empty if the round has no stage. */
     stage: t.string(),
     level: t.string(),

@@ -130,7 +130,6 @@ interface LobbyProps {
 export function Lobby({ game, lobby, coach, work, hasSeenLesson }: LobbyProps) {
   usePreloadStage()
   const place = game.seating.value
-  const mission = getMissionIfLoaded(lobby.missionId)
   // Between lessons, a student who is here alone has come for homework, and a table number would expire.
   const isLessonNear = !lobby.isBetweenLessons || (lobby.here > 1 && !hasSeenLesson)
   const isTableDue = !isTrialPage() && place !== null && place.own.table === undefined && isLessonNear
@@ -179,9 +178,9 @@ export function Lobby({ game, lobby, coach, work, hasSeenLesson }: LobbyProps) {
             )}
           </ErrorBoundary>
           {lobby.roundNumber > 0 && <OwnSheetLinks code={game.code} work={work} />}
-          {mission && !lobby.isBetweenLessons && (
+          {lobby.nextMissionId !== undefined && (
             <p class="three-mission">
-              {texts.nextMission}: <b>{topicHeading(mission.id).name}</b>
+              {texts.nextMission}: <b>{topicHeading(lobby.nextMissionId).name}</b>
             </p>
           )}
         </section>

@@ -3,7 +3,7 @@
 import type { FaultChoice } from '../../chaos/fault-choice.ts'
 import type { CuePosition, LessonPlan, RoundCue, RunningLesson } from '../../classroom/lesson/plan.ts'
 import { lacksMission } from '../topics.ts'
-import { storedCueAt } from './cues.ts'
+import { nextUnplayedRound, storedCueAt } from './cues.ts'
 
 const roundsOf = ({ steps }: LessonPlan): RoundCue[] =>
   steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
@@ -38,6 +38,12 @@ export function missionIdsOf(plan: LessonPlan): [string, ...string[]] {
 /** Returns the topic of the round that a running lesson played last, or else its first topic. */
 export const latestMissionIdOf = ({ plan, played }: RunningLesson): string =>
   missionIdAt(plan, played.at(-1) ?? { step: 0, cue: 0 })
+
+/** Returns the mission of the round that a running lesson plays next, if any. */
+export function nextMissionIdOf(running: RunningLesson): string | undefined {
+  const next = nextUnplayedRound(running, running.at)
+  return next && missionIdAt(running.plan, next)
+}
 
 /** Returns the topic of a lesson in which nobody plays a mission, or null for any other lesson. */
 export function shortLessonTopicOf(plan: LessonPlan): string | null {
