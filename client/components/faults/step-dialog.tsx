@@ -9,10 +9,13 @@ import { suggestedFaultTitle } from '#shared/describe/faults.ts'
 import { describeStep } from '#shared/describe/plan-steps.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { suggestedFaults } from '#shared/faults/suggested.ts'
+import { capitalize } from '#shared/i18n/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { texts } from '#text/fault-list'
 import { describeMisfit, withAddedFault, withTiming } from '../../model/faults/chosen-faults.ts'
 import type { FaultsRound, Timing } from '../../model/faults/chosen-faults.ts'
+import { paramsByTarget } from '../../model/faults/fault-targets.ts'
+import { targetName } from '../../model/faults/form.ts'
 import { Button } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
 import { Checkbox, Form, SelectField } from '../forms.tsx'
@@ -26,6 +29,7 @@ const FIRST_START_MS = 40_000
 const RECOVERY_MS = 20_000
 
 interface StepDialogProps extends FaultsRound {
+  audience: 'class' | 'bots'
   value: FaultChoice
   plan: FaultPlan
   /** The step that is changed, or null to add one. */
@@ -61,10 +65,14 @@ function AddForm(props: StepDialogProps) {
   const { mission, value, plan, durationMs } = props
   const offered = suggestedFaults(mission)
   const [id, setId] = useState(offered[0]?.id ?? '')
+  const [chosenTarget, setTarget] = useState('')
   const [keepsPlan, setKeepsPlan] = useState(value !== 'mission')
   const fault = offered.find(other => other.id === id)
   if (fault === undefined) return null
   const base = keepsPlan ? plan : { ...plan, steps: [] }
+  const targets = paramsByTarget(fault, props, props.audience === 'class')
+  const target = targets.has(chosenTarget) ? chosenTarget : ([...targets.keys()][0] ?? '')
+  const aimed = { ...fault, params: targets.get(target) ?? fault.params }
   const titles = new Map(offered.map(other => [other.id, suggestedFaultTitle(mission, other)]))
   return (
     <TimingForm
@@ -72,7 +80,7 @@ function AddForm(props: StepDialogProps) {
       type={fault.type}
       defaults={{ atMs: defaultStartMs(base, durationMs), durationMs: fault.durationMs }}
       stepIndex={base.steps.length}
-      build={timing => withAddedFault(base, fault, timing, props)}
+      build={timing => withAddedFault(base, aimed, timing, props)}
       submitLabel={t.add}
     >
       <SelectField
@@ -80,8 +88,20 @@ function AddForm(props: StepDialogProps) {
         value={id}
         options={[...titles.keys()]}
         nameOf={option => titles.get(option) ?? option}
-        onChange={setId}
+        onChange={option => {
+          setId(option)
+          setTarget('')
+        }}
       />
+      {targets.size > 0 && (
+        <SelectField
+          label={fault.type === 'partition' ? t.side : t.target}
+          value={target}
+          options={[...targets.keys()]}
+          nameOf={option => capitalize(targetName(option, mission))}
+          onChange={setTarget}
+        />
+      )}
       {value === 'mission' && plan.steps.length > 0 && (
         <Checkbox class="option-row" label={t.keepMission} checked={keepsPlan} onChange={setKeepsPlan} />
       )}

@@ -75,6 +75,15 @@ describe('the list of faults of a single round', { tags: 'slow' }, () => {
     await expect.poll(chosenSteps).toMatchObject(own)
   })
 
+  test('adds a fault on a chosen node, which waits for no leader', async () => {
+    const { view, chosenSteps } = await openLobby()
+    await view.click('button', texts.add)
+    await view.select(texts.timing.side, 'C')
+    await view.user.click(await view.find('.fault-step [type="submit"]'))
+    await expect.poll(chosenSteps).toMatchObject([{ params: { side: ['C'] } }])
+    expect(chosenSteps()?.[0]).not.toHaveProperty('when')
+  })
+
   test('shows a chosen outage with its note on a second page', async () => {
     const { view, openView } = await openLobby(3)
     const { title } = describeOutage('github-2018')
