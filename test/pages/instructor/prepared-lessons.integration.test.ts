@@ -90,6 +90,30 @@ describe('prepared lessons', () => {
     await instructor.first('session', ({ running }) => running?.plan.title === 'Tuesday')
   })
 
+  test('announce their mission to students only once they have begun', async () => {
+    const { students, command } = await openClassWith(lessonOf('Monday'))
+    await until('the lobby', () => students[0]?.lobby.missionId === 'quorum-store')
+    expect(students[0]?.lobby.nextMissionId).toBe('')
+    await command({ kind: 'session', plan: lessonOf('Monday') })
+    await expect.poll(() => students[0]?.lobby.nextMissionId).toBe('heartbeat')
+  })
+
+  test('say that the yellow button opens a briefing', async () => {
+    const { openView, instructor } = await openClassWith(lessonOf('Monday'))
+    const view = await openView()
+    await pressSpaceFor(view, texts.next.briefRound({ mission: topicHeading('heartbeat').name }))
+    await until('the briefing', () => instructor.lobby.phase === 'briefing')
+  })
+
+  test('are offered as a draft after a reload, if they were never saved', async () => {
+    const view = await (await openClassWith()).openView()
+    await view.click('button', texts.titles.own)
+    await view.fill(edit.name, 'Tuesday')
+    await view.reload()
+    await view.click('button', edit.resumeDraft({ title: 'Tuesday' }))
+    await view.findByDisplayValue('Tuesday')
+  })
+
   test('keep apart under the default title, and leave no twin when they get their own', async () => {
     const { openView, titles } = await openClassWith()
     const view = await openView()

@@ -1,11 +1,11 @@
 import { signal } from '@preact/signals'
 import { useState } from 'preact/hooks'
 import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
-import { findDraft } from '../../../storage/lesson-drafts.ts'
+import { findDraft, lessonDrafts } from '../../../storage/lesson-drafts.ts'
 import { texts } from '#text/lesson-plans'
 import { texts as fileTexts } from '#text/lesson-files'
 import { lessonsFileOf } from '#shared/lesson/plans/lessons-file.ts'
-import { newLesson } from '#shared/lesson/plans/own-lesson.ts'
+import { newLesson, OWN_LESSON } from '#shared/lesson/plans/own-lesson.ts'
 import { encodeLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { texts as instructorTexts } from '#text/instructor'
 import type { InstructorSession } from '../state/session.ts'
@@ -52,11 +52,12 @@ export function AllLessonsLink({ session }: { session: InstructorSession }) {
 export const exportLesson = (plan: LessonPlan): void =>
   saveFile(planFileName(planName(plan), 'lesson'), [encodeLessonPlan(plan)], 'application/json')
 
-/** Opens the editor on a new lesson about a mission. */
+/** Opens the editor on a new lesson about a mission, or on the draft of one that was never saved. */
 export function NewLessonLink({ session, missionId }: { session: InstructorSession; missionId: string }) {
+  const draft = lessonDrafts.value.find(({ base }) => base.ready === OWN_LESSON && base.title === undefined)
   return (
-    <LinkButton opensDialog onClick={() => openLessonEditor(session, newLesson(missionId))}>
-      {texts.titles.own}
+    <LinkButton opensDialog onClick={() => openLessonEditor(session, draft?.base ?? newLesson(missionId))}>
+      {draft === undefined ? texts.titles.own : texts.edit.resumeDraft({ title: planName(draft.plan) })}
     </LinkButton>
   )
 }

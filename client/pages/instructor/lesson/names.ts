@@ -8,9 +8,11 @@ import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import {
   cueAt,
+  cuePositionsOf,
   firstUnskippedCueIndex,
   isResultWithoutRound,
   resolveCue,
+  roundCueAt,
   roundNumberOfStep,
   shortenedCueMinutes,
   stageOfCue,
@@ -19,7 +21,7 @@ import {
 import type { PlanWithShortenedSteps } from '#shared/lesson/plans/cues.ts'
 import { OWN_LESSON } from '#shared/lesson/plans/own-lesson.ts'
 import { conceptsLecture, firstLesson } from '#shared/lesson/plans/presets.ts'
-import { missionIdAt, missionIdOfRound } from '#shared/lesson/plans/rounds.ts'
+import { missionIdAt, missionIdOfRound, missionIdsOf } from '#shared/lesson/plans/rounds.ts'
 import { scriptIdAt } from '#shared/lesson/plans/scripts.ts'
 import type { ScriptId } from '#shared/lesson/plans/scripts.ts'
 import { sheetName } from '#shared/lesson/sheets/ids.ts'
@@ -73,11 +75,21 @@ export function stepName(plan: LessonPlan, index: number): string {
   return sameKindIndexes.length > 1 ? `${texts.steps[kind]} ${sameKindIndexes.indexOf(index) + 1}` : texts.steps[kind]
 }
 
-/** Like `stepName`, but a round has its number in the term, as on every other screen. */
+/**
+ * Like `stepName`, but a round and its debrief have the round's number in the term, as on every other screen. A round
+ * also names its mission if the lesson has several.
+ */
 export function runningStepName(running: RunningLesson, index: number, lobby: { roundNumber: number }): string {
-  if (stepKindAt(running.plan, index) !== 'play') return stepName(running.plan, index)
-  const number = roundNumberOfStep(running, index, lobby.roundNumber)
-  return number === null ? texts.steps.play : `${texts.steps.play} ${number}`
+  const { plan } = running
+  const kind = stepKindAt(plan, index)
+  if (kind !== 'play' && kind !== 'debrief') return stepName(plan, index)
+  const round = cuePositionsOf(plan).findLast(
+    at => (kind === 'play' ? at.step === index : at.step <= index) && roundCueAt(plan, at) !== undefined,
+  )
+  const number = round === undefined ? null : roundNumberOfStep(running, round.step, lobby.roundNumber)
+  const name = number === null ? texts.steps[kind] : `${texts.steps[kind]} ${number}`
+  const namesMission = kind === 'play' && round !== undefined && missionIdsOf(plan).length > 1
+  return namesMission ? `${name}: ${missionName(missionIdAt(plan, round))}` : name
 }
 
 /** Returns the first line of an instructor's text, without notes. */

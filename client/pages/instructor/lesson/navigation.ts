@@ -22,6 +22,7 @@ import {
   wasPlayed,
 } from '#shared/lesson/plans/cues.ts'
 import { shownAttackOf } from '#shared/lesson/plans/puzzle-step.ts'
+import { missionIdOfRound } from '#shared/lesson/plans/rounds.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { useKeyActions } from '../../../keys/bindings.ts'
@@ -46,7 +47,7 @@ import type { SessionProps, InstructorSession } from '../state/session.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 import { useProjectedChallenge } from './challenge.ts'
 import type { ProjectedChallenge } from './challenge.ts'
-import { cueName } from './names.ts'
+import { cueName, missionName, runningStepName } from './names.ts'
 import { conceptCardToVoteOn } from './votes.ts'
 
 /** A navigation action and the label of its button. */
@@ -327,14 +328,17 @@ function advancePlanAction({ session, lobby, played }: NavigationProps, running:
   if (isBriefing && current && isChallengeCue(storedCueAt(plan, position)) && !wasPlayed(running, position))
     return moveAction(session, cueLabel(plan, current), { kind: 'session-go', ...position })
   const cue = next && cueAt(plan, next)
-  if (next !== undefined && cue !== undefined)
-    return moveAction(session, cueLabel(plan, cue), { kind: 'session-go', ...next })
-  return commandAction(session, texts.next.end, { kind: 'session', plan: null })
+  if (next === undefined || cue === undefined)
+    return commandAction(session, texts.next.end, { kind: 'session', plan: null })
+  const isPlayedRound = cue.kind === 'round' && wasPlayed(running, next)
+  const label = isPlayedRound ? runningStepName(running, next.step, lobby) : cueLabel(plan, cue)
+  return moveAction(session, label, { kind: 'session-go', ...next })
 }
 
 /** Returns the label of the button that goes to a cue. */
 function cueLabel(plan: LessonPlan, cue: ResolvedCue): string {
   if (cue.kind === 'rules') return texts.next.brief
+  if (cue.kind === 'round') return texts.next.briefRound({ mission: missionName(missionIdOfRound(plan, cue)) })
   return isOwnMaterial(cue) || cue.kind === 'puzzle' || cue.kind === 'challenge'
     ? texts.next[cue.kind]
     : cueName(plan, cue)
