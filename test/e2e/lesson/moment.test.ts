@@ -84,6 +84,8 @@ describe('a moment of a past round as a question', () => {
     await student.locator('.question-options button').first().click()
     if (!isOwnTab) await projector.locator(SEEN).waitFor()
     await replay.getByRole('button', { name: voteText.debrief }).waitFor()
+    // A window cannot be resized in full screen.
+    await replay.evaluate(() => document.fullscreenElement && document.exitFullscreen())
     await expectLayoutFits(replay, PROJECTORS)
     expect(await findAxeViolations(replay)).toEqual([])
     await press(replay, voteText.debrief)
@@ -121,7 +123,7 @@ describe('a moment of a past round as a question', () => {
     const text = await replay.getByRole('textbox', { name: controlText.poll.question }).inputValue()
     const [card = '', board = ''] = text.split('\n\n')
     expect(await findAxeViolations(replay)).toEqual([])
-    await replay.getByLabel(texts.lesson, { exact: true }).selectOption({ label: texts.newLesson })
+    await replay.getByRole('combobox', { name: texts.lesson }).selectOption({ label: texts.newLesson })
     await press(replay, texts.add)
     const [editor] = await Promise.all([
       view.context().waitForEvent('page'),
