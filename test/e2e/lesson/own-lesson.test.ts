@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { describeOutage } from '#shared/describe/outage.ts'
+import { texts as botTexts } from '#text/bots'
 import { texts as faultTexts } from '#text/fault-list'
 import { texts } from '#text/lesson-plans'
 import { isMissing } from '../../helpers/needs.ts'
@@ -52,5 +53,37 @@ describe.skipIf(isMissing('chromium'))('a lesson of one’s own', () => {
     await nextButton(view).getByText(next.start).click()
     await until('the round', () => instructor.lobby.phase === 'round')
     expect(instructor.all('plan').at(-1)?.plan?.missionId).toBe('replicated-log')
+  })
+
+  test('tries the cure of an outage in a round and in a step with bots, and projects it', async () => {
+    const { opened, instructor } = await createTestClass(app.served.url, 5)
+    const view = await app.visit(`/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
+    const press = (name: string | RegExp) => view.getByRole('button', { name }).last().click()
+    async function tryCure(id: string): Promise<void> {
+      const { title, cure } = describeOutage(id)
+      await view.locator('.faults-choice').last().click()
+      await press(title)
+      await view.locator('.outage-note', { hasText: cure }).waitFor()
+      await press(rehearsal.open)
+      await press(botTexts.playOutage({ version: 'cured', cure }))
+      await view.locator('.bots-comparison', { hasText: `With ${cure}, so far` }).waitFor()
+      await expectLayoutFits(view, [SHORT_VIEWPORT, LAPTOP_VIEWPORT])
+      await press(rehearsal.back)
+    }
+    await press(texts.titles.own)
+    await tryCure('github-2018')
+    await view.getByRole('radio', { name: /Debrief/ }).check()
+    await press(edit.addCue)
+    await press(texts.cues.demo)
+    await tryCure('github-2010')
+    await press(edit.start)
+
+    await nextButton(view).getByText('Raft').click()
+    await nextButton(view).getByText(next.start).click()
+    await until('the round', () => instructor.lobby.phase === 'round')
+    await expectOk(instructor.command({ kind: 'end' }))
+    await nextButton(view).getByText(next.outage).click()
+    await view.locator('.projector-outage footer', { hasText: 'In your round' }).waitFor()
+    await nextButton(view).getByText(texts.results.cause).waitFor()
   })
 })
