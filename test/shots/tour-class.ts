@@ -311,7 +311,7 @@ export async function tourRareDialogs({ url, visit, capture }: TourContext): Pro
 
   await page.goto(`${url}/instructor#${code}.${secret}`)
   await page.locator('.instructor-lobby').waitFor()
-  await page.getByRole('button', { name: 'Añadir diapositivas y preguntas' }).click()
+  await page.getByRole('button', { name: lessonTextIn('es').edit.open }).click()
   for (const [name, button] of Object.entries({ slide: 'Añadir una diapositiva', question: 'Añadir una pregunta' })) {
     await page.getByRole('button', { name: button }).click()
     await capture(`dialogs-own-${name}`, page)
