@@ -102,7 +102,7 @@ function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnect
       <ProjectorPoll
         classCode={view.code}
         question={question}
-        header={<Header view={view} showsMission={isAboutRound} />}
+        header={<Header view={view} showsMission={isAboutRound && phase !== 'lobby'} />}
         card={slide?.kind === 'card' && isConceptCardId(slide.card) ? <ConceptCard id={slide.card} /> : null}
       />
     )
