@@ -183,9 +183,13 @@ export function resultPartsFrom(plan: LessonPlan, from: CuePosition, direction: 
 export const isPracticeNext = (running: RunningLesson): boolean =>
   roundCueAt(running.plan, nextUnplayedRound(running, running.at))?.isPractice === true
 
+/** Returns how many rounds this session has started, without practice. */
+export const playedRoundCountOf = ({ plan, played }: RunningLesson): number =>
+  played.filter(position => roundCueAt(plan, position)?.isPractice !== true).length
+
 /** Returns how many rounds the class had played before this session. `roundNumber` is that of its latest round. */
-export const earlierRoundsOf = ({ earlierRounds, plan, played }: RunningLesson, roundNumber: number): number =>
-  earlierRounds ?? roundNumber - played.filter(position => roundCueAt(plan, position)?.isPractice !== true).length
+export const earlierRoundsOf = (running: RunningLesson, roundNumber: number): number =>
+  running.earlierRounds ?? roundNumber - playedRoundCountOf(running)
 
 /**
  * Returns the number in the term that the first round of a step had or will have. `roundNumber` is that of the class's

@@ -9,8 +9,10 @@ import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import {
   cueAt,
   cuePositionsOf,
+  earlierRoundsOf,
   firstUnskippedCueIndex,
   isResultWithoutRound,
+  playedRoundCountOf,
   resolveCue,
   roundCueAt,
   roundNumberOfStep,
@@ -79,14 +81,23 @@ export function stepName(plan: LessonPlan, index: number): string {
  * Like `stepName`, but a round and its debrief have the round's number in the term, as on every other screen. A round
  * also names its mission if the lesson has several.
  */
-export function runningStepName(running: RunningLesson, index: number, lobby: { roundNumber: number }): string {
+export function runningStepName(
+  running: RunningLesson,
+  index: number,
+  lobby: { round: number; roundNumber: number },
+): string {
   const { plan } = running
   const kind = stepKindAt(plan, index)
   if (kind !== 'play' && kind !== 'debrief') return stepName(plan, index)
   const round = cuePositionsOf(plan).findLast(
     at => (kind === 'play' ? at.step === index : at.step <= index) && roundCueAt(plan, at) !== undefined,
   )
-  const number = round === undefined ? null : roundNumberOfStep(running, round.step, lobby.roundNumber)
+  // When a round starts, the lobby and the lesson arrive apart. Until both have, only the lesson can count its rounds.
+  const latest =
+    lobby.round === running.seen.round
+      ? lobby.roundNumber
+      : earlierRoundsOf(running, lobby.roundNumber) + playedRoundCountOf(running)
+  const number = round === undefined ? null : roundNumberOfStep(running, round.step, latest)
   const name = number === null ? texts.steps[kind] : `${texts.steps[kind]} ${number}`
   const namesMission = kind === 'play' && round !== undefined && missionIdsOf(plan).length > 1
   return namesMission ? `${name}: ${missionName(missionIdAt(plan, round))}` : name

@@ -64,7 +64,7 @@ describe.each([
   ['stored', storedLesson],
   ['ready', readyLesson],
 ])('the last activity of a %s lesson', (_name, lessonOf) => {
-  const nameOf = ({ session }: ClassRecord): string => runningStepName(session!, STEP, { roundNumber: 2 })
+  const nameOf = ({ session, round }: ClassRecord): string => runningStepName(session!, STEP, { round, roundNumber: 2 })
 
   test.each(withChallenge)('is the challenge in $id', ({ id }) => {
     const record = reach(lessonOf(id))
