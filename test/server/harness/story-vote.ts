@@ -8,16 +8,17 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import { httpRequest } from './played-class.ts'
 
-/** Waits for a round's first story of an incident, and returns it with the command that opens its vote. */
+/** Waits for a round's first story that has a vote, and returns it with the command that opens that vote. */
 export async function fetchStoryVote(url: string, { code, secret }: CreatedClass, recordingId: string) {
   for (;;) {
     const path = `/api/classes/${code}/stories/${recordingId}/first`
     const { status, body } = await httpRequest<StoryBatch>(url, path, { keys: [secret] })
     if (status === 202) continue
-    const index = body.stories.findIndex(({ incident }) => incident !== null)
-    const stored = body.stories[index] ?? fail('the round has no story')
-    const story = formatStoredStory(stored, missions[stored.missionId]!)
-    const question = questionOn(story, index) ?? fail('the story has no vote')
-    return { stored, story, command: { kind: 'ask', ...question } as const }
+    for (const [index, stored] of body.stories.entries()) {
+      const story = formatStoredStory(stored, missions[stored.missionId]!)
+      const question = questionOn(story, index)
+      if (question) return { stored, story, command: { kind: 'ask', ...question } as const }
+    }
+    fail('no story of the round has a vote')
   }
 }
