@@ -14,6 +14,7 @@ import { fetchRounds } from '../../api/rounds.ts'
 import { LinkButton } from '../../components/controls.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { lazyComponent, useLoaded } from '../../components/hooks/use-loaded.ts'
+import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
 import { Button, FilePicker, Icon, TopBar } from '../../components/index.ts'
 import { Menu } from '../../components/menu.tsx'
 import { saveFigure } from '../../components/sequence/save.ts'
@@ -152,6 +153,8 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
   const RoundDialog = isRoundDialog ? dialogs?.ROUND_DIALOGS[dialog] : undefined
   const name = info === null ? props.name : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
   const { step, showsDiagram } = navigator.position
+  // In a narrow window, the round's name and result need the room.
+  const isNarrow = useMediaQuery('(max-width: 79em)')
   const isProjected = projection.state.value !== 'off'
   const project = (): void => {
     navigator.reveal(false)
@@ -176,27 +179,21 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
       </p>
     </>
   )
+  const addButton = firstClass !== undefined && (
+    <Button kind={isNarrow ? 'quiet' : 'plain'} opensDialog onClick={() => setDialog('add')}>
+      {texts.tools.addToLesson}
+    </Button>
+  )
   const right = (
     <>
-      {firstClass !== undefined && (
-        <span class="replay-add">
-          <Button
-            icon="plus"
-            label={texts.tools.addToLesson}
-            title={texts.tools.addToLesson}
-            opensDialog
-            onClick={() => setDialog('add')}
-          >
-            {texts.tools.addToLesson}
-          </Button>
-        </span>
-      )}
+      {!isNarrow && addButton}
       {(info === null ? !isPlayedAlone(round.replayed) : info.viewer !== 'student') && (
         <Button kind={isProjected ? 'light' : 'plain'} onClick={isProjected ? () => projection.stop() : project}>
           {isProjected ? texts.projector.stop : texts.projector.start}
         </Button>
       )}
       <Menu label={texts.tools.menu}>
+        {isNarrow && addButton}
         <Button kind="quiet" onClick={() => props.onShowText(!showsText)}>
           {showsText ? sequenceTexts.showPicture : sequenceTexts.showText}
         </Button>
