@@ -127,6 +127,10 @@ export const currentResultPart = (lobby: LobbyView): ResultPart | null => curren
 const hasQuestion = (played: PlayedRound | null): boolean =>
   played === null || played.position !== undefined || played.isPending || Boolean(played.discussion?.story.vote)
 
+/** Names a part of the results. Until the story has loaded, nobody knows whether it has a culprit. */
+const partLabel = (part: ResultPart, played: PlayedRound | null): string =>
+  texts.results[part === 'cause' && (played === null || played.isPending) ? 'story' : part]
+
 const waitAction = (): NavAction => ({ label: texts.next.wait, run() {} })
 
 function resultPartAt({ plan }: RunningLesson, position: CuePosition): ResultPart | null {
@@ -306,7 +310,7 @@ function advanceAction(props: NavigationProps): NavAction {
     ? moveAction(session, texts.next.round, { kind: 'brief' })
     : moveAction(
         session,
-        texts.results[next.part],
+        partLabel(next.part, played),
         show({ ...next, ...(played?.discussion && { story: played.discussion.index }) }),
       )
 }
@@ -330,6 +334,7 @@ function advancePlanAction({ session, lobby, played }: NavigationProps, running:
   const cue = next && cueAt(plan, next)
   if (next === undefined || cue === undefined)
     return commandAction(session, texts.next.end, { kind: 'session', plan: null })
+  if (cue.kind === 'result') return moveAction(session, partLabel(cue.part, played), { kind: 'session-go', ...next })
   const isPlayedRound = cue.kind === 'round' && wasPlayed(running, next)
   const label = isPlayedRound ? runningStepName(running, next.step, lobby) : cueLabel(plan, cue)
   return moveAction(session, label, { kind: 'session-go', ...next })
