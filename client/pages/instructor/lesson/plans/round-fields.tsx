@@ -191,6 +191,7 @@ function FaultsAndOptions(props: LoadedProps) {
             onChange={chooseFaults}
           />
         )}
+        {!isPractice && faults === 'mission' && <small>{t.otherFaults}</small>}
       </div>
       <div class="plan-step">
         {!isPractice && scheduled.unplayable === null && (
