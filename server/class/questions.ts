@@ -101,7 +101,10 @@ export class Questions {
   }
 
   async dismiss(commandId: CommandOrigin): Promise<ServerError | null> {
-    return this.#change(commandId, dismissQuestion)
+    const refusal = await this.#change(commandId, dismissQuestion)
+    // Without its question, the class may be between lessons again.
+    if (refusal === null) this.#context.changed()
+    return refusal
   }
 
   async #change(commandId: CommandOrigin, update: RecordUpdate): Promise<ServerError | null> {

@@ -164,5 +164,6 @@ function currentPrompt(
   const part = currentResultPart(lobby)
   if (part === 'chart' && lobby.isTrialRound) return { kind: 'note', text: texts.trialReplay }
   if (part !== null) return say(texts.say[part])
+  if (question !== null) return null
   return say(lobby.shown === undefined ? texts.say.briefing : texts.say.slide)
 }

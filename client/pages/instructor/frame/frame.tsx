@@ -171,6 +171,8 @@ interface StepDescription {
 function CurrentStep({ session, lobby, previewedPlan }: SessionProps & { previewedPlan: LessonPlan | null }) {
   subscribeToTicks(session)
   const running = session.runningPlan.value
+  // A question that was asked between lessons is no step of anything.
+  if (running === null && lobby.phase === 'lobby' && session.question.value !== null) return <p class="frame-step" />
   const { position, name, nextName } =
     running === null ? describePhase(lobby, previewedPlan) : describePlanStep(running, lobby, session.serverMs())
   return (
