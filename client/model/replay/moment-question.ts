@@ -16,6 +16,8 @@ import type { ShownMoment } from './moment.ts'
 import type { ReplayRound } from './replay.ts'
 
 const PARAGRAPH_BREAK = '\n\n'
+/** Leaves 140 characters for a typed question. */
+const TYPED_BOARD_LENGTH_MAX = QUESTION_LENGTH_MAX - PARAGRAPH_BREAK.length - 140
 
 const withoutEmphasis = (text: string): string => text.replaceAll('**', '')
 
@@ -42,20 +44,32 @@ function rightAnswerOf(options: readonly MarkedOption[], rule: string): Pick<Que
   return { right: { option: options.indexOf(right), why: sentences.join(' ') } }
 }
 
+/** Returns as many whole sentences of a text as fit in `room` characters. */
+const fitSentences = (text: string, room: number): string =>
+  (text.length <= room ? text : text.slice(0, text.lastIndexOf('. ', room - 1) + 1)).trim()
+
 /**
  * Returns the paragraphs of a card's question. Many cards leave the deciding facts to the board, so the second is the
- * board's summary: those of its sentences that are new, and as many as fit.
+ * board's summary: those of its sentences that are new, and as many as fit. Without a card, the first is empty.
  */
 export function paragraphsOf(mission: Mission, screen: NodeScreen): { card: string; board: string } {
-  if (screen.situation === null) return { card: '', board: '' }
+  const { summary } = drawScreen(mission, screen, COMPACT_BOARD, { isOwn: true, names: {} })
+  const without = (known: string): string =>
+    [...new Set(sentencesOf(summary))].filter(text => !sentencesOf(known).includes(text)).join(' ')
+  const node = screen.self.id
+  if (screen.situation === null)
+    return { card: '', board: fitSentences(texts.asNode({ node, summary: without('') }), TYPED_BOARD_LENGTH_MAX) }
   const facts = withoutEmphasis(screen.situation.facts)
-  const { name } = topicHeading(mission.id)
-  const card = texts.question({ mission: name, node: screen.self.id, facts, isAsking: facts.endsWith('?') })
-  const drawn = drawScreen(mission, screen, COMPACT_BOARD, { isOwn: true, names: {} })
-  const summary = [...new Set(sentencesOf(drawn.summary))].filter(text => !sentencesOf(card).includes(text)).join(' ')
-  const room = QUESTION_LENGTH_MAX - card.length - PARAGRAPH_BREAK.length
-  const board = summary.length <= room ? summary : summary.slice(0, summary.lastIndexOf('. ', room - 1) + 1)
-  return { card, board: board.trim() }
+  const card = texts.question({ mission: topicHeading(mission.id).name, node, facts, isAsking: facts.endsWith('?') })
+  return { card, board: fitSentences(without(card), QUESTION_LENGTH_MAX - card.length - PARAGRAPH_BREAK.length) }
+}
+
+/** Adds the board's summary to a question that was typed for want of a card, if it has room for that. */
+export function withBoardSummary(mission: Mission, moment: ShownMoment, question: QuestionCue): QuestionCue {
+  const screen = screenToAskAbout(moment)
+  if (screen?.situation !== null) return question
+  const text = [question.text.trim(), paragraphsOf(mission, screen).board].join(PARAGRAPH_BREAK)
+  return text.length <= QUESTION_LENGTH_MAX ? { ...question, text } : question
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
+import { texts as momentTexts } from '#text/ask-moment'
 import { texts } from '#text/replay'
 import { currentFragment } from '../../boot/query-copy.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -118,6 +119,7 @@ export function RoundPage(props: OpenedRound) {
   const [showsText, setShowsText] = useState(false)
   // A screen that has served as the projector is probably still in view of the class, so it names nobody unasked.
   const [wasProjectedHere, setProjectedHere] = useState(false)
+  const [isAskPressed, setAskPressed] = useState(false)
   // An earlier round has no screens of its nodes.
   const momentPane = props.round.moments === null ? 'truth' : 'saw'
   const [phonePane, setPhonePane] = useState<PhonePane>(momentPane)
@@ -155,9 +157,23 @@ export function RoundPage(props: OpenedRound) {
     </Button>
   )
   const savedClass = useMemo(() => findSavedClass(info?.classCode ?? ''), [info])
-  const askClass = savedClass && (isProjectedHere || projection.state.value === 'followed') && (
-    <LazyAskClass {...{ savedClass, recording, navigator, moment, isProjectedHere }} />
-  )
+  // Asking connects the page to the class, which an instructor who only reviews the round does not need.
+  const canAsk = isAskPressed || isProjectedHere || projection.state.value === 'followed'
+  const askClass =
+    savedClass &&
+    (canAsk ? (
+      <LazyAskClass {...{ savedClass, recording, navigator, moment, isProjectedHere }} isPressed={isAskPressed} />
+    ) : (
+      projection.state.value === 'off' && (
+        <span class="replay-ask is-idle">
+          <Button icon="people" onClick={() => setAskPressed(true)}>
+            {momentTexts.ask}
+          </Button>
+        </span>
+      )
+    ))
+  // The controls are mounted anew in the projector's layout, and must not ask again.
+  useLayoutEffect(() => setAskPressed(false), [projection.state.value])
   if (isProjectedHere)
     return (
       <ProjectorLayout navigator={navigator} moment={moment} story={story} tools={askClass}>

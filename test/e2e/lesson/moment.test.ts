@@ -95,6 +95,24 @@ describe('a moment of a past round as a question', () => {
     await student.locator('.question').waitFor({ state: 'detached' })
   })
 
+  test('is typed and asked without projecting the replay, and then offered for a lesson', async () => {
+    const { view, projector, replay, student } = await openScreens('Dev')
+    await replay.goto(`${app.served.url}/replay/${recordingId}#t=1&node=A`)
+    await replay.locator('.moment-options').waitFor({ state: 'detached' })
+    await press(replay, momentText.ask)
+    const fields = replay.getByRole('dialog').getByRole('textbox')
+    for (const [index, text] of ['Is A alone?', 'Yes', 'No'].entries()) await fields.nth(index).fill(text)
+    expect(await projector.locator(`${TRUTH}, .replay-projected`).count()).toBe(0)
+    await replay.locator('dialog [type="submit"]').click()
+    await student.getByText('You are node A.').waitFor()
+    await projector.locator(SEEN).waitFor()
+    await press(view, planText.next.votes)
+    await press(view, planText.next.dismiss)
+    await view.locator('.class-home').waitFor()
+    await press(replay, replayText.tools.addToLesson)
+    expect(await fields.first().inputValue()).toBe('Is A alone?')
+  })
+
   test('starts as a lesson of its own, and has no summary on the projector while the picture loads', async () => {
     const { projector, replay, view, student } = await openScreens('Cai')
     await view.close()

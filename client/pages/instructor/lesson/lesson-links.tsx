@@ -7,6 +7,8 @@ import { texts as fileTexts } from '#text/lesson-files'
 import { lessonsFileOf } from '#shared/lesson/plans/lessons-file.ts'
 import { newLesson, OWN_LESSON } from '#shared/lesson/plans/own-lesson.ts'
 import { encodeLessonPlan } from '#shared/lesson/plans/plan-file.ts'
+import { withoutMoments } from '#shared/lesson/plans/without-moments.ts'
+import { sameJson } from '#shared/util/json.ts'
 import { texts as instructorTexts } from '#text/instructor'
 import type { InstructorSession } from '../state/session.ts'
 import { Button, LinkButton, Notice } from '../../../components/index.ts'
@@ -65,6 +67,7 @@ export function NewLessonLink({ session, missionId }: { session: InstructorSessi
 /** Downloads all saved lessons as one file, if there are any. */
 export function ExportLessonsButton({ session }: { session: InstructorSession }) {
   const [error, setError] = useState<string | null>(null)
+  const [lacksPictures, setLacksPictures] = useState(false)
   const exportAll = async (): Promise<void> => {
     // Another page may have saved a lesson meanwhile.
     const refreshed = await refreshLessons(session)
@@ -72,6 +75,7 @@ export function ExportLessonsButton({ session }: { session: InstructorSession })
     if (!refreshed.ok) return
     const text = `${JSON.stringify(lessonsFileOf(savedLessons.peek()), null, 2)}\n`
     saveFile(planFileName(classTitleOf(session), 'lessons'), [text], 'application/json')
+    setLacksPictures(savedLessons.peek().some(plan => !sameJson(withoutMoments(plan), plan)))
   }
   if (savedLessons.value.length === 0) return null
   return (
@@ -80,6 +84,7 @@ export function ExportLessonsButton({ session }: { session: InstructorSession })
         {fileTexts.export}
       </Button>
       {error !== null && <Notice kind="error">{error}</Notice>}
+      {lacksPictures && <Notice kind="info">{fileTexts.withoutPictures}</Notice>}
     </>
   )
 }

@@ -17,7 +17,7 @@ import { texts as replayTexts } from '#text/replay'
 import { NewTabLink } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { Button, Dialog, Form, SegmentedControl, SelectField } from '../../../components/index.ts'
-import { questionOfMoment, screenToAskAbout } from '../../../model/replay/moment-question.ts'
+import { screenToAskAbout, withBoardSummary } from '../../../model/replay/moment-question.ts'
 import { momentAt } from '../../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../../model/replay/navigator.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
@@ -30,6 +30,7 @@ import { planName } from '../../instructor/lesson/names.ts'
 import { refreshLessons, savedLessons } from '../../instructor/lesson/saved-lessons.ts'
 import { ReplaceLessonDialog, startLesson } from '../../instructor/lesson/start-lesson.tsx'
 import type { InstructorSession } from '../../instructor/state/session.ts'
+import { currentQuestion } from '../asked-question.ts'
 import { cueOfRound, faultsOfRound } from '../round-faults.ts'
 import { useInstructorSession } from '../use-instructor-session.ts'
 import { addStep } from './add-step.ts'
@@ -130,10 +131,10 @@ function AddForm({ navigator, id, classes, onClose }: AddToLessonProps) {
     fragment: navigator.momentFragment,
   }))
   const moment = useMemo(() => momentAt(navigator, position), [])
-  const fromCard = useMemo(() => questionOfMoment(round, moment), [])
+  const offered = useMemo(() => currentQuestion(navigator, moment), [])
   const faults = useMemo(() => prepareRound(round), [])
   const [kind, setKind] = useState<(typeof KINDS)[number]>(id === null ? 'round' : 'question')
-  const [question, setQuestion] = useState<QuestionCue>(fromCard)
+  const [question, setQuestion] = useState<QuestionCue>(offered)
   const [chosenClass, setChosenClass] = useState(classes[0])
   const { session, choices, isLoaded, error } = useLessons(chosenClass, round.mission.id)
   const [chosenTarget, setChosenTarget] = useState<LessonTarget | null>(null)
@@ -144,7 +145,7 @@ function AddForm({ navigator, id, classes, onClose }: AddToLessonProps) {
   const target = chosenTarget ?? choices[0]?.target
   const isQuestion = id !== null && kind === 'question'
   const cue: AddedCue = isQuestion
-    ? { ...withoutEmptyOptions(question), moment: { recording: id, fragment } }
+    ? { ...withBoardSummary(round.mission, moment, withoutEmptyOptions(question)), moment: { recording: id, fragment } }
     : faults.cue
   const questionRefusal = canBeAsked(question) ? null : controlTexts.poll.needs
   const refusal = isLoaded ? (isQuestion ? questionRefusal : faults.refusal) : texts.loading
@@ -168,7 +169,7 @@ function AddForm({ navigator, id, classes, onClose }: AddToLessonProps) {
         <>
           <p class="quiet">
             {screenToAskAbout(moment) === null ? texts.showsCluster(position) : texts.showsNode(position)}{' '}
-            {!canBeAsked(fromCard) && texts.needsTyping}
+            {!canBeAsked(offered) && texts.needsTyping}
           </p>
           <QuestionEditor question={question} nodes={round.replayed.recording.header.nodes} onChange={setQuestion} />
         </>

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { momentAt } from '#client/model/replay/moment.ts'
 import type { ShownMoment } from '#client/model/replay/moment.ts'
-import { questionOfMoment } from '#client/model/replay/moment-question.ts'
+import { questionOfMoment, withBoardSummary } from '#client/model/replay/moment-question.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { ReplayLists } from '#client/model/replay/rows.ts'
@@ -80,6 +80,13 @@ describe('the question of a moment', () => {
   test.each([1, OPTIONS_MAX + 1])('leaves the options to the instructor if the card has %i', length => {
     const question = withOptions(([first]) => Array.from({ length }, () => first!))
     expect(question).toEqual({ kind: 'question', text: questionOfMoment(round, mistake).text, options: ['', ''] })
+  })
+
+  test('says what the node saw after a typed question, unless that has no room', () => {
+    const moment = { ...mistake, screen: { ...mistake.screen!, situation: null } }
+    const textAfter = (text: string) => withBoardSummary(mission, moment, { kind: 'question', text, options: [] }).text
+    expect(textAfter('Is it safe?')).toMatch(/^Is it safe\?\n\nYou are node [A-E]\. .{20,}/)
+    expect(textAfter('?'.repeat(390))).toHaveLength(390)
   })
 
   test('is empty without a card, and for a round whose screens cannot be rebuilt', () => {
