@@ -16,8 +16,8 @@ import { openCoach, openReplay, startElection, waitForBoard, waitForDebrief } fr
 import { run, serve } from './shell.ts'
 import type { Output, StartedServer } from './shell.ts'
 
-/** The gzipped copies of the pages are 3 MB of this. */
-const PACKED_BYTES_MAX = 9_000_000
+/** The gzipped copies of the pages are 4 MB of this. */
+const PACKED_BYTES_MAX = 10_000_000
 const PNPM = ['npx', '--yes', 'pnpm@12.31.0']
 
 describe('the npm package', () => {
@@ -51,7 +51,7 @@ describe('the npm package', () => {
     closeLater(() => server.stop())
   }, 300_000)
 
-  test('is at most 9 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
+  test('is at most 10 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
 
   test('depends on exactly the packages that it imports', () => {
     const home = join(installed(), 'netsplit')
