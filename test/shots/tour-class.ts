@@ -4,6 +4,7 @@ import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { timestampsWorksheet } from '#shared/lesson/sheets/timestamps/sheet.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
+import { textsIn as momentTextIn } from '#text/ask-moment'
 import { textsIn as commonTextIn } from '#text/common'
 import { textsIn as instructorTextIn } from '#text/instructor'
 import { textsIn as lessonTextIn } from '#text/lesson-plans'
@@ -195,6 +196,7 @@ async function tourDebrief(tour: ClassTour): Promise<void> {
   await command({ kind: 'session', plan: null })
   await stop('instructor', 'home', '.past-round')
   await tourEditor(tour)
+  await tourTypedQuestion(tour, recordings[0]!.id)
   await command({ kind: 'session', plan: firstLesson })
   await command({ kind: 'session-go', step: 1, cue: 0 })
   await stop('instructor', 'puzzle', '.puzzle-solution')
@@ -204,14 +206,34 @@ async function tourDebrief(tour: ClassTour): Promise<void> {
   for (const role of ['student', 'projector'] as const) await stop(role, 'news', '.stage-news')
 }
 
-/** Goes from the class home to a new lesson, and to the bots that rehearse its round. */
+/** Goes from the class home to a new lesson, its list of faults, and the bots that rehearse its round. */
 async function tourEditor({ view, stop }: ClassTour): Promise<void> {
   const { titles, rehearsal } = lessonTextIn('es')
   await view.getByRole('button', { name: titles.own }).click()
   await stop('instructor', 'new-lesson', '.plan-halves')
+  for (const [name, opener] of Object.entries({
+    'fault-sources': '.faults-choice',
+    'fault-step': '.faults-head button',
+  })) {
+    await view.locator(`.plan-editor ${opener}`).click()
+    await stop('instructor', name, `[data-dialog="${name}"] .${name}`)
+    await view.locator(`[data-dialog="${name}"] .sheet-close`).click()
+  }
   await view.getByRole('button', { name: rehearsal.open }).click()
   await stop('instructor', 'rehearsal', '.rehearsal .fault-bar')
   for (const name of ['rehearsal', 'plans']) await view.locator(`[data-dialog="${name}"] .sheet-close`).first().click()
+}
+
+/** Asks about a moment without a card, whose question has to be typed. */
+async function tourTypedQuestion({ url, view, capture }: ClassTour, recordingId: string): Promise<void> {
+  const replay = await view.context().newPage()
+  await replay.setViewportSize(view.viewportSize()!)
+  await replay.emulateMedia({ reducedMotion: 'reduce' })
+  await replay.goto(`${url}/replay/${recordingId}?lang=es#t=0&node=A`)
+  await replay.getByRole('button', { name: momentTextIn('es').ask }).click()
+  await replay.locator('[data-dialog="ask-class"] textarea').first().waitFor()
+  await capture('replay-typed-question', replay)
+  await replay.close()
 }
 
 async function tourChallenge({ students, command, stop, stopInLight }: ClassTour): Promise<void> {

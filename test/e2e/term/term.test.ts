@@ -132,7 +132,7 @@ async function playRound(term: Term, entry: Topic): Promise<void> {
   await clock.advance(1_000)
 }
 
-/** Goes through Compare screens, if the lesson shows it, the chart, the vote on the cause and the whole story. */
+/** Goes through Compare screens, if the lesson shows it, the chart, any vote on the cause and the whole story. */
 async function debrief({ scripted, instructor, projector, ana }: Term): Promise<void> {
   const control = scripted.instructor
   await until('the debrief', () => control.lobby.phase === 'debrief')
@@ -141,9 +141,13 @@ async function debrief({ scripted, instructor, projector, ana }: Term): Promise<
       await pressSpaceFor(instructor, label)
   await projector.locator('.projector-chart').waitFor()
   await waitForDebrief(ana)
-  await pressSpaceFor(instructor, lessonPlanText.results.cause)
-  await projector.locator('.projector-vote').waitFor()
-  for (const label of [lessonPlanText.next.vote, lessonPlanText.next.answer]) await pressSpaceFor(instructor, label)
+  await instructor.locator('.story-preview svg').first().waitFor()
+  // If nobody's mistake suits a vote, the story is what the instructor's faults did.
+  if ((await nextButton(instructor).innerText()).includes(lessonPlanText.results.cause)) {
+    await pressSpaceFor(instructor, lessonPlanText.results.cause)
+    await projector.locator('.projector-vote').waitFor()
+    for (const label of [lessonPlanText.next.vote, lessonPlanText.next.answer]) await pressSpaceFor(instructor, label)
+  }
   await stepThroughStory(instructor, projector)
 }
 
