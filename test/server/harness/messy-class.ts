@@ -4,7 +4,6 @@
 
 import { TokenBucket } from '#server/infra/rate-limiter.ts'
 import { ALL_LINKS } from '#shared/faults/common.ts'
-import { faults } from '#shared/faults/index.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import { answerCorrectly, judgeOption } from '../../shared/missions/card-students.ts'
 import type { Strategy } from '../../shared/missions/card-students.ts'
@@ -21,10 +20,12 @@ const MESSAGE_RATE = [30, 10] as const
 
 export const IDLE_STUDENT = 'Idle student'
 
+const DELAY = { ...ALL_LINKS, extraMs: 2_500, spreadMs: 1_000, share: 100, shape: 'log-normal', correlation: 0 }
+
 /** All three faults are active from 0:40 to 0:55. */
 const OVERLAPPING_FAULTS = [
   { atMs: 15_000, durationMs: 50_000, type: 'loss', params: { ...ALL_LINKS, share: 15 } },
-  { atMs: 30_000, durationMs: 45_000, type: 'latency', params: faults.latency.presets[1].params },
+  { atMs: 30_000, durationMs: 45_000, type: 'latency', params: DELAY },
   { atMs: 40_000, durationMs: 15_000, type: 'crash', params: { nodes: ['any'] } },
 ]
 
