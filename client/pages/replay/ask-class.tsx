@@ -9,7 +9,7 @@ import { texts as controlTexts } from '#text/lesson-controls'
 import { texts as voteTexts } from '#text/vote'
 import { Button, Dialog, Form } from '../../components/index.ts'
 import type { RecordedMoment } from '../../model/replay/moment-channel.ts'
-import { withBoardSummary } from '../../model/replay/moment-question.ts'
+import { questionOfMoment, withBoardSummary } from '../../model/replay/moment-question.ts'
 import type { ShownMoment } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import type { ProjectedRecording } from '../../model/replay/projection.ts'
@@ -47,7 +47,7 @@ export function AskClass({ savedClass, recording, navigator, moment, isProjected
   // A vote would pause a running round, of which this page shows nothing.
   const canAsk = phase !== undefined && phase !== 'round' && phase !== 'closed'
   const ask = (asked: Draft): void => {
-    if (!canBeAsked(asked.question)) return setDraft(asked)
+    if (!canBeAsked(asked.question)) return
     rememberQuestion(navigator, asked.moment.fragment, asked.question)
     const { text, options, right } = withBoardSummary(
       navigator.round.mission,
@@ -60,7 +60,10 @@ export function AskClass({ savedClass, recording, navigator, moment, isProjected
   }
   const askAboutMoment = (): void => {
     if (navigator.clock.playing.peek()) navigator.togglePlayback()
-    ask({ question: currentQuestion(navigator, moment), moment: { recording, fragment: navigator.momentFragment } })
+    const recorded = { recording, fragment: navigator.momentFragment }
+    const question = questionOfMoment(navigator.round, moment)
+    if (canBeAsked(question)) ask({ question, moment: recorded })
+    else setDraft({ question: currentQuestion(navigator, moment), moment: recorded })
   }
   const isAnswered = phase !== undefined || session.link.state.value === 'refused'
   useEffect(() => {

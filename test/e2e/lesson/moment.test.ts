@@ -113,6 +113,25 @@ describe('a moment of a past round as a question', () => {
     expect(await fields.first().inputValue()).toBe('Is A alone?')
   })
 
+  test('can be typed anew when the class is asked about it a second time', async () => {
+    const { replay, student } = await openScreens('Eva')
+    await replay.goto(`${app.served.url}/replay/${recordingId}#t=1&node=A`)
+    await replay.locator('.moment-options').waitFor({ state: 'detached' })
+    await press(replay, momentText.ask)
+    const fields = replay.getByRole('dialog').getByRole('textbox')
+    for (const [index, text] of ['Is A alone?', 'Yes', 'No'].entries()) await fields.nth(index).fill(text)
+    await replay.locator('dialog [type="submit"]').click()
+    await press(replay, controlText.poll.takeOff)
+
+    await press(replay, controlText.poll.sendAfter)
+    expect(await fields.first().inputValue()).toBe('Is A alone?')
+    await fields.first().fill('Is B alone?')
+    await replay.locator('dialog [type="submit"]').click()
+    await student.getByText('Is B alone?').waitFor()
+    await press(replay, controlText.poll.takeOff)
+    await student.locator('.question').waitFor({ state: 'detached' })
+  })
+
   test('starts as a lesson of its own, and has no summary on the projector while the picture loads', async () => {
     const { projector, replay, view, student } = await openScreens('Cai')
     await view.close()
