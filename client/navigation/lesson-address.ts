@@ -8,7 +8,7 @@ const PARAM = 'lesson'
 export const lessonPath = (classCode: string, title: string): string =>
   pathTo(`/instructor?${new URLSearchParams({ [PARAM]: title })}#${classCode}`)
 
-/** Returns the title of the lesson that the URL asks for, if any, and removes it so that a reload does not. */
+/** Returns the lesson title in the URL, if any, and removes it, so that a reload does not open the editor again. */
 export function takeLessonTitleFromUrl(): string | null {
   const url = new URL(location.href)
   const title = url.searchParams.get(PARAM)

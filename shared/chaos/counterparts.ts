@@ -97,7 +97,7 @@ export function resolveAlike(
   const isAimedAtLeader = model.leaders !== null && dependsOnLeader(fault, params, model.ids)
   const counterparts = findCounterparts(model, cluster, isAimedAtLeader)
   const counterpartOf = (value: Json): Json => counterparts.get(value) ?? value
-  // The button cuts off what students would miss: the lock holder if there is one, and no bot-only node.
+  // The Partition button prefers the lock holder to the leader, and never cuts off a node that only bots can play.
   const aim = isPartitionButton(fault, params) && { ids: seatsOf(context), leader: context.holder ?? context.leader }
   const entries = Object.entries(resolveSelectors(fault, params, { ...context, ...aim })).map(
     ([name, value]): [string, Json] => [name, Array.isArray(value) ? value.map(counterpartOf) : counterpartOf(value)],

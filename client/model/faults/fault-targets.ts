@@ -25,7 +25,7 @@ export function paramsByTarget(
     new Map(targets.map(target => [target, { ...params, [field]: [target] }]))
 
   if (type === 'partition') {
-    // The fault bar's button cuts off what students would miss. Without a leader, a plan would always take A.
+    // Aims as the fault bar's button does. In a mission without a leader, `leaders-minority` would always include A.
     const minority = hasStudents ? 'students-minority' : 'minority'
     const first = leader.length > 0 ? 'leaders-minority' : roles.includes('holder') ? 'holder' : minority
     return aimAt('side', [first, 'minority', ...leader, ...roles, 'any', ...ids])

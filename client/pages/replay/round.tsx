@@ -158,10 +158,10 @@ export function RoundPage(props: OpenedRound) {
   )
   const savedClass = useMemo(() => findSavedClass(info?.classCode ?? ''), [info])
   // Asking connects the page to the class, which an instructor who only reviews the round does not need.
-  const canAsk = isAskPressed || isProjectedHere || projection.state.value === 'followed'
+  const needsConnection = isAskPressed || isProjectedHere || projection.state.value === 'followed'
   const askClass =
     savedClass &&
-    (canAsk ? (
+    (needsConnection ? (
       <LazyAskClass {...{ savedClass, recording, navigator, moment, isProjectedHere }} isPressed={isAskPressed} />
     ) : (
       projection.state.value === 'off' && (

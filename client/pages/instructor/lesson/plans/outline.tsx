@@ -104,7 +104,7 @@ function Row({ isSelected, cue, flag, children, onSelect }: RowProps) {
 }
 
 /** Returns the name of a step's row, and a line on its only cue. */
-function describeStep(plan: LessonPlan, step: number, only: Cue | undefined): [name: string, detail?: string] {
+function describeRow(plan: LessonPlan, step: number, only: Cue | undefined): [name: string, detail?: string] {
   const cue = only && resolveCue(plan, only)
   if (cue === undefined) return [stepName(plan, step)]
   switch (cue.kind) {
@@ -132,7 +132,7 @@ function describeStep(plan: LessonPlan, step: number, only: Cue | undefined): [n
 }
 
 function StepTitle({ plan, step, only }: { plan: LessonPlan; step: number; only: Cue | undefined }) {
-  const [name, detail] = describeStep(plan, step, only)
+  const [name, detail] = describeRow(plan, step, only)
   return (
     <div>
       <b>{only && isOwnMaterial(only) ? <InstructorText text={name} /> : name}</b>{' '}
