@@ -1,5 +1,6 @@
 import { texts } from '#text/fault-list'
 import { findOutage } from '../outages/index.ts'
+import type { Outage } from '../outages/index.ts'
 import { fail } from '../sim/model/assert.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { Seed } from '../sim/model/types.ts'
@@ -12,6 +13,16 @@ import { randomStepsForLap } from './repeat-plan.ts'
  * real outage, or any other plan. A random plan is one whose steps equal those of its seed.
  */
 export type FaultChoice = 'mission' | 'none' | { outage: string } | { plan: FaultPlan }
+
+/** Returns the id of the outage that a choice names, if any. */
+export const outageIdOf = (choice: FaultChoice | 'random' | undefined): string | undefined =>
+  typeof choice === 'object' && 'outage' in choice ? choice.outage : undefined
+
+/** Returns the outage that a choice names, if it is a known one. */
+export function outageOfChoice(choice: FaultChoice | 'random'): Outage | undefined {
+  const id = outageIdOf(choice)
+  return id === undefined ? undefined : findOutage(id)
+}
 
 const EMPTY_PLAN: FaultPlan = { format: PLAN_FORMAT, title: 'No faults', missionId: null, seed: null, steps: [] }
 

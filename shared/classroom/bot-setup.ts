@@ -1,8 +1,7 @@
 // The set-up of a cluster of bots, which the page `/bots` holds in its address and a lesson stores in a step.
 
-import { randomPlanOf } from '../chaos/fault-choice.ts'
+import { outageOfChoice, randomPlanOf } from '../chaos/fault-choice.ts'
 import type { FaultChoice } from '../chaos/fault-choice.ts'
-import { findOutage } from '../outages/index.ts'
 import type { Outage, OutageVersion } from '../outages/index.ts'
 import { nodeCountOf, nodeIds, parameterRange, seatCountOf } from '../sim/create-world.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
@@ -44,8 +43,7 @@ export function botSetupOfOutage(outage: Outage, version: OutageVersion = 'befor
 }
 
 /** Returns the outage whose faults a set-up has, if any. */
-export const outageOf = ({ faults }: BotSetup): Outage | undefined =>
-  typeof faults === 'object' && 'outage' in faults ? findOutage(faults.outage) : undefined
+export const outageOf = ({ faults }: BotSetup): Outage | undefined => outageOfChoice(faults)
 
 /** Returns whether a valid set-up is its outage as it happened or cured. Null if it has none, or has been changed. */
 export function outageVersionOf(mission: MissionModel, setup: BotSetup): OutageVersion | null {

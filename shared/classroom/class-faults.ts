@@ -1,6 +1,6 @@
 // The faults of a class's next round. They are part of the class record, so that every instructor view agrees.
 
-import { planOfChoice } from '../chaos/fault-choice.ts'
+import { outageIdOf, planOfChoice } from '../chaos/fault-choice.ts'
 import type { FaultChoice } from '../chaos/fault-choice.ts'
 import { acceptChange, rejectChange } from './class-record.ts'
 import type { ClassChange, ClassRecord } from './class-record.ts'
@@ -20,6 +20,6 @@ export function chooseFaults(record: ClassRecord, choice: FaultChoice): ClassCha
   if (record.phase === 'round' || record.phase === 'closed') return rejectChange({ code: 'plan-locked' })
   const { plan: _plan, outage: _outage, ...rest } = record
   const plan = planOfChoice(choice)
-  const outage = typeof choice === 'object' && 'outage' in choice && { outage: choice.outage }
-  return acceptChange({ ...rest, ...(plan && { plan }), ...outage })
+  const outage = outageIdOf(choice)
+  return acceptChange({ ...rest, ...(plan && { plan }), ...(outage !== undefined && { outage }) })
 }

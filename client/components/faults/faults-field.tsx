@@ -2,6 +2,7 @@
 // lists its faults. The dialogs that change it are loaded on demand.
 
 import { useEffect, useId, useRef, useState } from 'preact/hooks'
+import { outageIdOf } from '#shared/chaos/fault-choice.ts'
 import type { FaultChoice } from '#shared/chaos/fault-choice.ts'
 import { withoutStep } from '#shared/chaos/plan-steps.ts'
 import { fitTitle } from '#shared/chaos/plan.ts'
@@ -42,6 +43,7 @@ export function FaultsField(props: FaultsFieldProps) {
   const close = (): void => setDialog(null)
   const plan = editablePlanOf(value, props)
   const isOwnPlan = typeof value === 'object' && 'plan' in value
+  const outageId = outageIdOf(value)
   const root = useRef<HTMLDivElement>(null)
   const hasChanged = useRef(false)
   const onChange = (choice: FaultChoice): void => {
@@ -79,7 +81,7 @@ export function FaultsField(props: FaultsFieldProps) {
         <span>{nameOfChoice(value)}</span>
         <Icon name="down" />
       </button>
-      {typeof value === 'object' && 'outage' in value && <OutageNote id={value.outage} />}
+      {outageId !== undefined && <OutageNote id={outageId} />}
       {isOwnPlan && <MisfitAlert {...props} plan={value.plan} />}
       {plan.steps.length === 0 ? (
         <small>{texts.sources.none.note}</small>

@@ -4,7 +4,7 @@
 import type { Cue, CuePosition, LessonPlan, RoundCue } from '../../classroom/lesson/plan.ts'
 import { canPrefillFrom, isSheetId, missionsOfSheet } from '../sheets/ids.ts'
 import { findTopic } from '../topics.ts'
-import { cuePositionsOf, mapCues, storedCueAt } from './cues.ts'
+import { cuePositionsOf, cuesOf, mapCues, storedCueAt } from './cues.ts'
 import { OWN_LESSON } from './own-lesson.ts'
 import { lessonOfClass, topicLesson } from './presets.ts'
 import { missionIdAt, missionIdOfRound, missionIdsOf } from './rounds.ts'
@@ -17,8 +17,6 @@ function materialKeyOf(cue: Cue): string | null {
     return isSheetId(cue.sheet) && missionsOfSheet(cue.sheet) === 'any' ? null : `sheet ${cue.sheet}`
   return cue.kind === 'lab' ? 'lab' : null
 }
-
-const cuesOf = ({ steps }: LessonPlan): Cue[] => steps.flatMap(({ cues }) => cues)
 
 /** Returns the cues of a topic's ready lessons. */
 function readyCuesOf(topicId: string): Cue[] {

@@ -57,6 +57,9 @@ export function stepKindAt(plan: LessonPlan, index: number): LessonStep['kind'] 
 export const cuePositionsOf = ({ steps }: LessonPlan): CuePosition[] =>
   steps.flatMap(({ cues }, step) => cues.map((_, cue) => ({ step, cue })))
 
+/** Returns the stored cues of all steps, in order. */
+export const cuesOf = ({ steps }: LessonPlan): Cue[] => steps.flatMap(({ cues }) => cues)
+
 /** Returns the plan with each of its stored cues replaced. */
 export const mapCues = (plan: LessonPlan, replace: (cue: Cue, position: CuePosition) => Cue): LessonPlan => ({
   ...plan,

@@ -27,6 +27,7 @@ import { isRoundTooShort } from '../../classroom/stored-results.ts'
 import { lessonTrends } from '../mistakes/trends.ts'
 import { openChallenge } from './challenge-step.ts'
 import {
+  cuesOf,
   cueAt,
   earlierRoundsOf,
   isAtQuestion,
@@ -243,7 +244,7 @@ function configureCue(
  */
 function validateLessonPlan(missions: MissionsById, record: ClassRecord, plan: LessonPlan): ServerError | null {
   if (findUnknownIdInPlan(plan) !== null) return UNKNOWN_ID
-  for (const cue of plan.steps.flatMap(({ cues }) => cues)) {
+  for (const cue of cuesOf(plan)) {
     if (cue.kind !== 'demo' || cue.bots === undefined) continue
     const played = findMission(missions, cue.bots.missionId)
     if (played === undefined || findInvalidField(played, cue.bots) !== null) return UNKNOWN_ID

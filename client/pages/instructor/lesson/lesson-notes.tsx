@@ -2,6 +2,7 @@
 // instructor's own slides and questions follow on further sheets.
 
 import { render } from 'preact'
+import { outageIdOf } from '#shared/chaos/fault-choice.ts'
 import type { QuestionCue, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { describeOutage } from '#shared/describe/outage.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
@@ -19,6 +20,7 @@ import { InlineMarkdown, loadFormulaRenderer, Markdown } from '../../../componen
 import { texts as voteTexts } from '#text/vote'
 import { texts as controlTexts } from '#text/lesson-controls'
 import {
+  cuesOf,
   cuePositionsOf,
   isResultWithoutRound,
   ownMaterialOf,
@@ -94,13 +96,11 @@ function LessonNotes({ plan }: { plan: LessonPlan }) {
 }
 
 /** Returns the outages that a lesson's rounds and bots play. */
-function outageIdsOf({ steps }: LessonPlan): string[] {
-  const choices = steps
-    .flatMap(({ cues }) => cues)
-    .map(cue => (cue.kind === 'round' ? cue.faults : cue.kind === 'demo' ? cue.bots?.faults : undefined))
-  return [
-    ...new Set(choices.flatMap(choice => (typeof choice === 'object' && 'outage' in choice ? choice.outage : []))),
-  ]
+function outageIdsOf(plan: LessonPlan): string[] {
+  const choices = cuesOf(plan).map(cue =>
+    cue.kind === 'round' ? cue.faults : cue.kind === 'demo' ? cue.bots?.faults : undefined,
+  )
+  return [...new Set(choices.flatMap(choice => outageIdOf(choice) ?? []))]
 }
 
 /** The question and answer of a mission's vote, if one of its rounds pauses for that. */

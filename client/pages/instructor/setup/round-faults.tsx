@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks'
-import { planOfChoice } from '#shared/chaos/fault-choice.ts'
+import { outageIdOf, planOfChoice } from '#shared/chaos/fault-choice.ts'
 import type { FaultChoice } from '#shared/chaos/fault-choice.ts'
 import { faultChoiceOf } from '#shared/classroom/class-faults.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
@@ -19,12 +19,10 @@ export function chosenFaults(session: InstructorSession): FaultChoice | null {
 export function RoundFaults({ session, lobby }: SessionProps) {
   const mission = session.selectedMission()
   const value = chosenFaults(session)
-  const choose = (choice: FaultChoice): void =>
-    void session.command(
-      typeof choice === 'object' && 'outage' in choice
-        ? { kind: 'outage', id: choice.outage }
-        : { kind: 'plan', plan: planOfChoice(choice) },
-    )
+  const choose = (choice: FaultChoice): void => {
+    const id = outageIdOf(choice)
+    void session.command(id === undefined ? { kind: 'plan', plan: planOfChoice(choice) } : { kind: 'outage', id })
+  }
   useEffect(() => {
     if (value !== null && takeStoredNoFaults() && value === 'mission') choose('none')
   }, [value === null])

@@ -1,6 +1,7 @@
 // Adds a question or a round to one of a class's lessons, from a page that is not the class's own.
 
 import type { CueOrigins, LessonPlan, QuestionCue, RoundCue } from '#shared/classroom/lesson/plan.ts'
+import { cuesOf } from '#shared/lesson/plans/cues.ts'
 import { appendQuestion, appendRound, emptyLesson } from '#shared/lesson/plans/own-lesson.ts'
 import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { sameJson } from '#shared/util/json.ts'
@@ -27,8 +28,6 @@ type AddResult = { ok: true; value: AddedStep } | { ok: false; reason: string }
 
 const append = (plan: LessonPlan, cue: AddedCue): LessonPlan =>
   cue.kind === 'round' ? appendRound(plan, cue) : appendQuestion(plan, cue)
-
-const cuesOf = ({ steps }: LessonPlan) => steps.flatMap(({ cues }) => cues)
 
 /** Relies on `append` leaving the other cues the same objects. */
 function originsOf(before: LessonPlan, after: LessonPlan): CueOrigins {

@@ -1,6 +1,7 @@
 // The fields of a lesson's round: its mission, type, size, parameters and faults, and a rehearsal with bots.
 
 import { useLayoutEffect, useState } from 'preact/hooks'
+import { outageOfChoice } from '#shared/chaos/fault-choice.ts'
 import type { FaultChoice } from '#shared/chaos/fault-choice.ts'
 import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
 import type { Cue, LessonPlan, RoundCue } from '#shared/classroom/lesson/plan.ts'
@@ -13,7 +14,6 @@ import { faultsOfRound } from '#shared/lesson/plans/round-setup.ts'
 import type { ScheduledRound } from '#shared/lesson/plans/round-setup.ts'
 import { missionIdOfRound, withFaults } from '#shared/lesson/plans/rounds.ts'
 import { findTopic, missionTopics } from '#shared/lesson/topics.ts'
-import { findOutage } from '#shared/outages/index.ts'
 import type { Outage } from '#shared/outages/index.ts'
 import { nodeCountOf, parameterRange, seatCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -151,7 +151,7 @@ function useFaultChoice({ round, onChange }: RoundFieldsProps): (faults: FaultCh
     onChange(withOutage(round, outage, mission))
   }, [outage, mission])
   return faults => {
-    const chosen = typeof faults === 'object' && 'outage' in faults ? findOutage(faults.outage) : undefined
+    const chosen = outageOfChoice(faults)
     setOutage(chosen)
     if (chosen === undefined) onChange(withFaults(round, faults))
   }
