@@ -22,7 +22,7 @@ import type { Mistake } from '../../sim/model/mistake.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { InboxMessage, MissionTypes, NodeEvent, PendingRequest, Self, TimingsOf } from '../../sim/model/types.ts'
 import type { MissionPlay } from '../../sim/model/view/play.ts'
-import type { Cue, Lesson, NodeBadge, TimedText } from '../../sim/model/view/screen.ts'
+import type { Cue, LaneState, Lesson, NodeBadge, TimedText } from '../../sim/model/view/screen.ts'
 import { mapValues } from '../../util/map-values.ts'
 import type { MetricDefinition } from './checks.ts'
 import { defaultSpeed } from './defaults.ts'
@@ -96,6 +96,8 @@ export interface ViewDefinition<S extends MissionTypes> extends Pick<
   'describeMessage' | 'describeReply' | 'describeOperation' | 'badgeOfSubject'
 > {
   badge(self: Self<S>): Omit<NodeBadge, 'isLeader'> & { isLeader?: boolean }
+  /** Default: the badge. Give one if the badge changes too often to be read over a whole round. */
+  lane?(self: Self<S>): Omit<LaneState, 'isLeader'> & { isLeader?: boolean }
   /** Default: `describeOperation`. */
   describeRequest?: MissionView<S>['describeRequest']
   /** The text of each invariant, by id. Pass the catalogue's entries, unless a sentence needs computed arguments. */
@@ -142,6 +144,10 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
       describeRequest: (_self, { operation }) => view.describeOperation(operation),
       ...view,
       badge: self => ({ isLeader: false, ...view.badge(self) }),
+      lane(self) {
+        const { fill, isLeader = false, label, summary } = view.lane ? view.lane(self) : view.badge(self)
+        return { fill, isLeader, label, summary }
+      },
       describeMistake,
       describeComplaint: ({ code, values }) => toFormatter(textOf(text.complaints, code))(values),
       describeHarm: ({ code, values }) => toFormatter(textOf(text.harms ?? {}, code))(values),

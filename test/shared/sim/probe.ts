@@ -174,6 +174,7 @@ export const probe: Mission<Probe> = {
     describeFact: () => null,
     describeReply: () => '',
     badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: null }),
+    lane: () => ({ fill: 'empty', isLeader: false, label: '', summary: null }),
     describeHarm: ({ code }) => code,
     symptoms: {},
     describeComplaint: ({ code }) => code,
