@@ -4,13 +4,13 @@ import { missions } from '#shared/missions/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
+import type { LaneState, NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
 const DURATION_MS = 180_000
 
-/** Plays bots under the planned faults. Returns every node's badge at every second, as "label | summary". */
+/** Plays bots under the planned faults. Returns every node's badge and lane at every second, also as text. */
 function sampleBadges(id: string, options: Partial<HeadlessOptions> = {}) {
   const mission = missions[id]!
   const plan: HeadlessOptions = {
@@ -25,13 +25,16 @@ function sampleBadges(id: string, options: Partial<HeadlessOptions> = {}) {
   const facts: Fact[] = []
   const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, plan.seed, settings)
   const pending = [...inputs]
-  const samples: { atMs: number; self: Self; badge: NodeBadge; text: string }[] = []
+  const samples: { atMs: number; self: Self; badge: NodeBadge; text: string; lane: LaneState; laneText: string }[] = []
   for (let atMs = 0; atMs < DURATION_MS; atMs += 1_000) {
     while (pending[0] !== undefined && pending[0].atMs <= atMs) sim.submit(pending.shift()!)
     sim.runUntil(atMs)
-    for (const { self } of sim.world.nodes) {
+    for (const { self, isUp } of sim.world.nodes) {
       const badge = mission.view.badge(self)
-      samples.push({ atMs, self, badge, text: `${badge.label} | ${mission.view.describeBadge(badge.summary)}` })
+      const text = `${badge.label} | ${mission.view.describeBadge(badge.summary)}`
+      const lane = isUp ? mission.view.lane(self) : badge
+      const laneText = isUp ? `${lane.label} ${mission.view.describeBadge(lane.summary)}`.trim() : ''
+      samples.push({ atMs, self, badge, text, lane, laneText })
     }
   }
   return { samples, facts, texts: samples.map(({ text }) => text) }
@@ -77,4 +80,37 @@ test.each(Object.keys(missions))('the badges of %s stay short, in the largest cl
     expect(text.length - badge.label.length, text).toBeLessThanOrEqual(36)
     expect(JSON.stringify(badge).length, text).toBeLessThanOrEqual(400)
   }
+})
+
+describe('the lanes', () => {
+  test.each<[id: string, rules: string, patterns: RegExp[]]>([
+    ['replicated-log', 'good', [/^T\d leader$/, /^T\d candidate$/, /^T\d follower$/]],
+    ['lease', 'good', [/^#\d+ holder$/, /^#\d+ granted to [A-E]$/, /^#\d+ rejected$/]],
+    ['quorum-store', 'good', [/^v\d+ writing x\s=\s\d+$/, /^v\d+ x\s=\s\d+$/]],
+    ['exactly-once', 'good', [/^×2 same key$/, /^duplicate$/]],
+    ['exactly-once', 'new-key', [/^×2 new key$/]],
+    ['truetime', 'good', [/^@\d+ commit wait$/, /^time master$/]],
+    ['logical-clocks', 'good', [/^[A-E]\d+ held back$/, /^L\d+ created [A-E]\d+$/]],
+    ['latency-budget', 'good', [/^stalled$/, /^hedging$/]],
+  ])('of %s, with the rules "%s", show what the mission teaches', (id, rules, patterns) => {
+    const texts = sampleBadges(id, { rules }).samples.map(({ laneText }) => laneText)
+    expect(patterns.filter(pattern => !texts.some(text => pattern.test(text)))).toEqual([])
+  })
+
+  test('of Tail latency say "stalled" only during a stall, or while the GET that it delayed is served', () => {
+    const { samples } = sampleBadges('latency-budget', { chaos: 'none' })
+    const stalls = samples.filter(({ text }) => text.endsWith('stalled'))
+    const stalledLanes = samples.filter(({ laneText }) => laneText === 'stalled')
+    const isNearStall = ({ atMs, self }: (typeof samples)[number]): boolean =>
+      stalls.some(stall => stall.self.id === self.id && Math.abs(atMs - stall.atMs) <= 3_000)
+    expect(stalledLanes.length).toBeGreaterThan(stalls.length / 2)
+    expect(stalledLanes.filter(sample => !isNearStall(sample)).map(({ atMs }) => atMs)).toEqual([])
+  })
+
+  test('of Byzantine faults name the same commander as the badges, once the order has arrived', () => {
+    const { samples } = sampleBadges('byzantine', { chaos: 'none' })
+    const late = samples.filter(({ atMs }) => atMs % 40_000 === 30_000)
+    expect(late.map(({ lane }) => lane.isLeader)).toEqual(late.map(({ badge }) => badge.isLeader))
+    expect(late.filter(({ lane }) => lane.isLeader)).toHaveLength(4)
+  })
 })

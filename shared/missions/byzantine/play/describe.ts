@@ -6,8 +6,8 @@ import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
-import { isCommander, movesOf } from '../state.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
+import { commanderIn, isCommander, movesOf } from '../state.ts'
 import type { ByzantineFactTypes, ByzantineTypes, Self } from '../state.ts'
 
 /** Shows only who commands and what the army does, because students may see the instructor's screen. */
@@ -19,6 +19,19 @@ function badge(self: Self): Badge<BadgesText> {
     label: '',
     summary: { code: 'battle', battle, decision },
   }
+}
+
+/**
+ * Gives each decision a shade of its own, so that disagreement shows. A lane may not read the clock, so a general
+ * enters a battle with its first move or message in it.
+ */
+function lane({ id, peers, disk: { moves }, memory: { notes } }: Self): Lane<BadgesText> {
+  const battle = Math.max(moves.battle, notes.battle)
+  const decision = moves.battle === battle ? moves.decision : null
+  const isLeader = commanderIn([id, ...peers].toSorted(), battle) === id
+  if (decision === null)
+    return { fill: 'empty', isLeader, label: '', summary: { code: isLeader ? 'commander' : 'undecided' } }
+  return { fill: decision === 'attack' ? 'full' : 'third', isLeader, label: '', summary: { code: 'decided', decision } }
 }
 
 /** Returns the general whom a client stands for. */
@@ -52,6 +65,7 @@ export const createView = (t: ByzantineText): ViewDefinition<ByzantineTypes> => 
   describeOperation: t.view.request,
   describeFact: (fact: Fact<ByzantineFactTypes>) => describeFact(fact, t.facts),
   badge,
+  lane,
   invariants: {
     ...t.invariants,
     agreement: withArguments(t.invariants.agreement, countTraitors),

@@ -5,7 +5,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { containsOrphan, CONVERGE_WITHIN_MS, POST_WITHIN_MS } from '../invariants.ts'
 import { ledgerOf, localShare, shareOf } from '../state.ts'
 import type { CapTypes, Self } from '../state.ts'
@@ -13,6 +13,15 @@ import type { CapTypes, Self } from '../state.ts'
 function badge(self: Self): Badge<BadgesText> {
   const share = localShare(self)
   return { fill: 'empty', label: String(share), summary: { code: 'share', share } }
+}
+
+/** Shows the node's share, and whether its latest reply gave up availability or consistency. */
+function lane(self: Self): Lane<BadgesText> {
+  const share = localShare(self)
+  const outcome = self.memory.lastOutcome?.kind
+  if (outcome === 'refused') return { fill: 'full', label: '', summary: { code: 'refused' } }
+  if (outcome === 'marked') return { fill: 'third', label: '', summary: { code: 'marked' } }
+  return { fill: 'empty', label: '', summary: { code: 'ownShare', share } }
 }
 
 const badgeOfSubject = ({ posts = [] }: Partial<Self['disk']>, subject: string): Partial<Badge<BadgesText>> =>
@@ -48,6 +57,7 @@ export const createView = ({ view: t, facts, invariants }: CapText): ViewDefinit
   describeOperation: operation => formatByKind(t.operation, operation),
   describeFact: fact => describeFact(fact, facts),
   badge,
+  lane,
   badgeOfSubject,
   invariants: {
     ...invariants,

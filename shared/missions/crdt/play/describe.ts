@@ -6,7 +6,7 @@ import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
 import type { Tag } from '../or-set.ts'
 import { itemsOf, stateOf } from '../state.ts'
@@ -34,6 +34,9 @@ function badge({ disk, memory }: { disk: Disk; memory: Partial<Self['memory']> }
     summary: summarizeList(itemsOf(disk).filter(item => stateOf(disk, item).tags.length > 0)),
   }
 }
+
+/** Shows only the list, so that replicas differ where their lanes do. */
+const lane = (self: Self): Lane<BadgesText> => ({ ...badge(self), fill: 'empty', label: '' })
 
 /** In a witness, a disk write names the item of the violation. */
 function describeFact(fact: Fact<CrdtTypes>, violation: FactOf<'violated'> | undefined, t: CrdtText): string | null {
@@ -83,6 +86,7 @@ export const createView = (t: CrdtText): ViewDefinition<CrdtTypes> => ({
   describeOperation: operation => describeOperation(operation, t),
   describeFact: (fact, violation) => describeFact(fact, violation, t),
   badge,
+  lane,
   invariants: {
     ...t.invariants,
     'add-wins': withArguments(t.invariants['add-wins'], itemNames(t.play)),

@@ -9,7 +9,7 @@ import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
 import { describeFactByKind } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import type { ElectionTypes, Message, Self } from '../state.ts'
 
 function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
@@ -40,6 +40,13 @@ function badge(self: Self): Badge<BadgesText> {
   }
 }
 
+const lane = ({ disk: { term }, memory: { role } }: Self): Lane<BadgesText> => ({
+  fill: ROLE_FILL[role],
+  isLeader: role === 'leader',
+  label: `T${term}`,
+  summary: { code: 'role', role },
+})
+
 function describeFact(fact: Fact<ElectionTypes>, t: FactsText): string | null {
   if (fact.kind === 'chosen') return t.clusterTimeoutSet({ node: fact.by, ms: fact.values['clusterTimeoutMs'] ?? 0 })
   return describeFactByKind(t, fact)
@@ -54,5 +61,6 @@ export const createView = (
   describeOperation: t.request,
   describeFact: fact => describeFact(fact, facts),
   badge,
+  lane,
   invariants: { ...kit.raft.invariants, ...invariants },
 })

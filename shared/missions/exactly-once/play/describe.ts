@@ -6,7 +6,7 @@ import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { confirmedKeys, isBank, pendingPayments, purchaseId, unconfirmedPayments } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { BankResponse, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
@@ -45,14 +45,19 @@ function summarizeBank({ ledger }: Self['disk'], response: BankResponse | null, 
   return { code: 'responded', key: response.key, outcome: response.outcome }
 }
 
+/** Returns the key of each attempt at the unconfirmed payment that a till has tried most often. */
+const keysOfMostTried = (self: Self): readonly string[] =>
+  unconfirmedPayments(self)
+    .map(({ attempts }) => attempts.keys)
+    .toSorted((a, b) => b.length - a.length)[0] ?? []
+
 /** Shows the bank's queue and ledger, or the payment that a till has tried most often. */
 function badge(self: Self): Badge<BadgesText> {
   // A crashed node's memory is an empty object.
   const memory: Partial<Self['memory']> = self.memory
   const { queue = [], lastResponse = null, attempts } = memory
   if (isBank(self)) return { fill: 'full', label: '', summary: summarizeBank(self.disk, lastResponse, queue.length) }
-  const payments = attempts === undefined ? [] : unconfirmedPayments(self)
-  const [keys = []] = payments.map(payment => payment.attempts.keys).toSorted((a, b) => b.length - a.length)
+  const keys = attempts === undefined ? [] : keysOfMostTried(self)
   const key = keys.at(-1)
   if (key === undefined) return { fill: 'empty', label: '', summary: { code: 'till' } }
   return {
@@ -60,6 +65,21 @@ function badge(self: Self): Badge<BadgesText> {
     label: keys.length === 1 ? '' : `×${keys.length}`,
     summary: { code: 'attempt', key, attempt: keys.length },
   }
+}
+
+/** Shows a till's retries, and what they cause at the bank. First attempts are routine. */
+function lane(self: Self): Lane<BadgesText> {
+  if (isBank(self)) {
+    const outcome = self.memory.lastResponse?.outcome ?? 'booked'
+    if (outcome === 'booked') return { fill: 'empty', label: '', summary: { code: 'bank', queued: 0 } }
+    return { fill: 'third', label: '', summary: { code: outcome } }
+  }
+  const keys = keysOfMostTried(self)
+  if (keys.length < 2) return { fill: 'empty', label: '', summary: { code: 'till' } }
+  const label = `×${keys.length}`
+  return new Set(keys).size === 1
+    ? { fill: 'third', label, summary: { code: 'sameKey' } }
+    : { fill: 'full', label, summary: { code: 'newKey' } }
 }
 
 /** Describes a fact together with what the bank's ledger held, or returns null if the ledger is irrelevant to it. */
@@ -102,6 +122,7 @@ export function createView({
     describeFact: (fact, violation) =>
       describeQuestionEvidence(fact, violation, evidence) ?? describeFactByKind(facts, fact),
     badge,
+    lane,
     invariants: { ...invariants, 'no-lost-payment': withArguments(invariants['no-lost-payment'], blameArguments) },
   }
 }

@@ -5,7 +5,7 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { InboxMessage } from '../../../sim/model/types.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { peerOfTimer, refutesSuspicion } from '../protocol.ts'
 import type { HeartbeatTypes, Message, Self } from '../state.ts'
 
@@ -36,11 +36,15 @@ function badge({ memory }: { memory: Partial<Self['memory']> }): Badge<BadgesTex
   }
 }
 
+/** The badge's summary already names the suspects. */
+const lane = (self: Self): Lane<BadgesText> => ({ ...badge(self), label: '' })
+
 export const createView = ({ view: t, facts, invariants }: HeartbeatText): ViewDefinition<HeartbeatTypes> => ({
   describeMessage: (self, message) => describeMessage(self, message, t),
   describeReply: t.jobDone,
   describeOperation: t.job,
   describeFact: fact => describeFact(fact, facts),
   badge,
+  lane,
   invariants,
 })

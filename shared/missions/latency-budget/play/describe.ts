@@ -5,10 +5,10 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
-import { isStalled, queueLimit } from '../protocol.ts'
-import { PAGE_PARTS } from '../state.ts'
-import type { LatencyBudgetFactTypes, LatencyBudgetTypes, Message, Reply, Self } from '../state.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
+import { isHeadDelayedByStall, isStalled, queueLimit } from '../protocol.ts'
+import { fanOutOf, PAGE_PARTS } from '../state.ts'
+import type { LatencyBudgetFactTypes, LatencyBudgetTypes, Message, PartFetch, Reply, Self } from '../state.ts'
 
 const queueFill = (length: number, limit: number): NodeBadge['fill'] =>
   length === 0 ? 'empty' : length >= limit ? 'full' : 'third'
@@ -51,11 +51,22 @@ function badge(self: Self): Badge<BadgesText> {
   }
 }
 
+const isHedged = ({ attempts, received }: PartFetch): boolean =>
+  received === null && attempts.filter(({ isRejected }) => !isRejected).length > 1
+
+/** Shows the cause of the tail, a stall that holds up a GET, and the remedy at the other nodes. */
+function lane(self: Self): Lane<BadgesText> {
+  if (isHeadDelayedByStall(self)) return { fill: 'full', label: '', summary: { code: 'stalled' } }
+  const isHedging = self.requests.some(request => Object.values(fanOutOf(self, request) ?? {}).some(isHedged))
+  return { fill: isHedging ? 'third' : 'empty', label: '', summary: { code: isHedging ? 'hedging' : 'serving' } }
+}
+
 export const createView = (t: LatencyBudgetText): ViewDefinition<LatencyBudgetTypes> => ({
   describeMessage: (_self, { from, body }) => t.view.message[body.kind]({ ...messageArguments(body, t), peer: from }),
   describeReply: reply => describeReply(reply, t),
   describeOperation: t.view.command,
   describeFact: (fact: Fact<LatencyBudgetFactTypes>) => describeFact(fact, t),
   badge,
+  lane,
   invariants: t.invariants,
 })

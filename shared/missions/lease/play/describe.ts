@@ -4,7 +4,7 @@ import type { BadgesText, LeaseText } from '#text/missions/lease'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { phaseOf } from '../queries.ts'
 import { parseRole } from '../state.ts'
 import type { LeaseTypes, Self } from '../state.ts'
@@ -17,12 +17,26 @@ function summarizeWorker(self: Self): Badge<BadgesText>['summary'] {
   return { code: typeof acquireId === 'number' ? 'waiting' : 'worker' }
 }
 
+/** Labels every role with its token, so that a holder with an old one stands out against the other lanes. */
+function lane({ disk: { grant, fence }, memory: { lease, previousLease, acquireId }, role }: Self): Lane<BadgesText> {
+  if (role === 'lock')
+    return grant === null
+      ? { fill: 'empty', label: '', summary: { code: 'lock', token: 0 } }
+      : { fill: 'empty', label: `#${grant.token}`, summary: { code: 'tokenGranted', node: grant.node } }
+  if (role === 'file') return { fill: 'empty', label: fence === 0 ? '' : `#${fence}`, summary: { code: 'fileServer' } }
+  if (lease !== null) return { fill: 'full', label: `#${lease.token}`, summary: { code: 'tokenHeld' } }
+  if (typeof previousLease?.rejectedByFence === 'number')
+    return { fill: 'third', label: `#${previousLease.token}`, summary: { code: 'tokenRejected' } }
+  return { fill: 'empty', label: '', summary: { code: acquireId === null ? 'worker' : 'wantsLock' } }
+}
+
 export const createView = ({ view: t, facts, invariants }: LeaseText): ViewDefinition<LeaseTypes> => ({
   describeMessage: (_self, { from, body }) => formatByKind(t.message, { ...body, from }),
   describeReply: reply => formatByKind(t.replies, reply),
   describeOperation: ({ kind }) => t.operations[kind],
   describeFact: fact => describeFactByKind(facts, fact),
   invariants,
+  lane,
   badge(self): Badge<BadgesText> {
     const { disk, memory } = self
     const role = parseRole(self.role)

@@ -7,8 +7,8 @@ import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
-import { pairToCompare } from '../protocol.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
+import { heldMessage, latestOwnEntry, pairToCompare } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
 import { eventOf } from '../tracking.ts'
@@ -70,6 +70,15 @@ function badge({ disk: { timestamp, log } }: Self): Badge<BadgesText> {
   }
 }
 
+/** Shows an operation that waits for its dependencies, or else the node's latest own one with its Lamport clock. */
+function lane(self: Self): Lane<BadgesText> {
+  const held = heldMessage(self)
+  if (held !== undefined) return { fill: 'third', label: held.body.entry.id, summary: { code: 'heldBack' } }
+  const own = latestOwnEntry(self)
+  if (own === undefined) return { fill: 'empty', label: '', summary: { code: 'createdNothing' } }
+  return { fill: 'empty', label: `L${lamportClock(own.timestamp)}`, summary: { code: 'created', id: own.id } }
+}
+
 /** Describes an event: `A3` is the creation of the operation A3, and `A3@B` its application at B. */
 function describeEvent(name: string, node: NodeId, t: EventsText): string {
   const [id = name, appliedAt] = name.split('@')
@@ -91,6 +100,7 @@ export const createView = (t: LogicalClocksText): ViewDefinition<LogicalClocksTy
     operation.kind === 'place' ? describeCommand(operation, t.view) : t.view[operation.kind],
   describeFact: fact => describeFact(fact, t),
   badge,
+  lane,
   invariants: {
     ...t.invariants,
     'clock-condition': withArguments(t.invariants['clock-condition'], eventNames(t.events)),

@@ -8,7 +8,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { acceptorState, ballotOf, knownChosen } from '../protocol.ts'
 import type { AcceptorState, Action, Gate, Message, PaxosTypes, Self } from '../state.ts'
 
@@ -20,6 +20,17 @@ const badgeOfFlight = (state: AcceptorState | undefined): Badge<BadgesText> => (
   label: state === undefined ? '' : String(state.promisedBallot),
   summary: state === undefined ? { code: 'noPromise' } : summaryOf(state),
 })
+
+/** Shows the acceptor's highest ballot for the newest flight, with the value if it has accepted that ballot. */
+function lane({ disk }: Self): Lane<BadgesText> {
+  const state = disk.acceptorStates.at(-1)
+  if (state === undefined) return { fill: 'empty', label: '', summary: { code: 'noPromise' } }
+  const { flight, promisedBallot, accepted } = state
+  const label = `#${promisedBallot}`
+  return accepted?.ballot === promisedBallot
+    ? { fill: 'third', label, summary: { code: 'ballotAccepted', flight, value: accepted.value } }
+    : { fill: 'empty', label, summary: { code: 'ballotPromised', flight } }
+}
 
 function badge(self: Self): Badge<BadgesText> {
   const { acceptorStates } = self.disk
@@ -102,6 +113,7 @@ export const createView = (t: PaxosText): ViewDefinition<PaxosTypes> => ({
     t.view.operation({ flight, requested: t.play.gates[requestedValue] }),
   describeFact: (fact, violation) => describeFact(fact, violation, t),
   badge,
+  lane,
   badgeOfSubject: ({ acceptorStates }, subject) =>
     badgeOfFlight(acceptorStates?.find(({ flight }) => flight === Number(subject))),
   invariants: invariantText(t),

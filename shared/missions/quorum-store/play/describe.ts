@@ -7,7 +7,7 @@ import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
 import { describeFactByKind } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { activeRequests } from '../protocol.ts'
 import { currentEpoch, keysInEpoch, quorumSizes, UNWRITTEN } from '../state.ts'
 import type { Message, QuorumStoreTypes, Self } from '../state.ts'
@@ -25,6 +25,21 @@ function badgeOfSubject(
 ): Pick<Badge<BadgesText>, 'label' | 'summary'> {
   const { value, version } = registers?.[key] ?? UNWRITTEN
   return { label: `v${version[0]}`, summary: { code: 'holds', key, value } }
+}
+
+/**
+ * Follows the key that clients use most: the version that the node is storing as a coordinator, or else its replica.
+ * A stale replica's segment outlasts those of the other lanes.
+ */
+function lane(self: Self): Lane<BadgesText> {
+  const [key] = keysInEpoch(currentEpoch(self.timings))
+  for (const { request, coordination } of activeRequests(self)) {
+    if (request.operation.key !== key || coordination.valueToStore === null) continue
+    const { value, version } = coordination.valueToStore
+    const code = request.operation.kind === 'write' ? 'writing' : 'writingBack'
+    return { fill: 'third', label: `v${version[0]}`, summary: { code, key, value } }
+  }
+  return { fill: 'empty', ...badgeOfSubject(self.disk, key) }
 }
 
 /** Shows the node's replicas of the current keys, and singles out the key that clients use most. */
@@ -100,6 +115,7 @@ export const createView = (t: QuorumStoreText, kit: KitText): ViewDefinition<Quo
   describeOperation: operation => formatByKind(t.view.command, operation),
   describeFact: (fact, violation) => describeFact(fact, violation, t),
   badge,
+  lane,
   badgeOfSubject,
   invariants: {
     ...t.invariants,

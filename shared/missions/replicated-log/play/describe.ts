@@ -10,7 +10,7 @@ import { linearizabilityText } from '../../kit/linearizability.ts'
 import { majority } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { entryIdAt, lastEntryId, termAt } from '../log.ts'
 import type {
   ActionInFact,
@@ -85,6 +85,13 @@ function badge(self: Self): Badge<BadgesText> {
     }),
   }
 }
+
+const lane = ({ disk: { term }, memory: { role } }: Self): Lane<BadgesText> => ({
+  fill: ROLE_FILL[role],
+  isLeader: role === 'leader',
+  label: `T${term}`,
+  summary: { code: 'role', role },
+})
 
 /** Returns an action's fields as its text names them. */
 const actionArguments = (action: ActionInFact) =>
@@ -172,5 +179,6 @@ export const createView = (t: ReplicatedLogText, kit: KitText): ViewDefinition<R
   describeOperation: operation => formatByKind(t.view.command, operation),
   describeFact: (fact: Fact<ReplicatedLogFactTypes>, violation) => describeFact(fact, violation, t),
   badge,
+  lane,
   invariants: invariantText(t, kit),
 })

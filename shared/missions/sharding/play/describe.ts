@@ -7,11 +7,11 @@ import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { LOST_SHARD_GRACE_MS, violatedShardId } from '../invariants.ts'
 import { storesShard } from '../protocol.ts'
 import { heldShard } from '../state.ts'
-import type { Disk, Message, ShardId, ShardingFactTypes, ShardingTypes } from '../state.ts'
+import type { Disk, Message, Self, ShardId, ShardingFactTypes, ShardingTypes } from '../state.ts'
 
 const ownedShardIds = ({ shards }: Disk): ShardId[] => shards.map(({ shardId }) => shardId)
 
@@ -53,6 +53,18 @@ const badge = ({ disk }: { disk: Disk }): Badge<BadgesText> => ({
   summary: { code: 'shards', ...shardList(ownedShardIds(disk)) },
 })
 
+function lane({ disk, memory }: Self): Lane<BadgesText> {
+  const { outgoingMove } = disk
+  if (outgoingMove !== null) {
+    const { shard, to } = outgoingMove
+    return { fill: 'full', label: `${shard.shardId}→${to}`, summary: { code: 'moving' } }
+  }
+  const shards = shardList(ownedShardIds(disk))
+  return memory.overloadedAtMs === null
+    ? { fill: 'empty', label: '', summary: { code: 'shards', ...shards } }
+    : { fill: 'third', label: '', summary: { code: 'overloaded' } }
+}
+
 export const createView = (t: ShardingText, kit: KitText): ViewDefinition<ShardingTypes> => ({
   describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
   describeReply: reply => formatByKind(t.view.reply, reply),
@@ -60,6 +72,7 @@ export const createView = (t: ShardingText, kit: KitText): ViewDefinition<Shardi
   describeFact: (fact: Fact<ShardingFactTypes>, violation?: FactOf<'violated'>) =>
     (violation && describeQuestionEvidence(fact, violation, t)) ?? describeFact(fact, t),
   badge,
+  lane,
   invariants: {
     ...t.invariants,
     linearizable: linearizabilityText(kit, t.invariants.linearizable),

@@ -6,7 +6,7 @@ import { fail } from '../../../sim/model/assert.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
-import type { Badge } from '../../kit/view.ts'
+import type { Badge, Lane } from '../../kit/view.ts'
 import { uncertaintyOf } from '../clock.ts'
 import { intervalNow, uncommittedWrites } from '../queries.ts'
 import { isMaster, keyOf } from '../state.ts'
@@ -34,6 +34,16 @@ function badge(self: Self): Badge<BadgesText> {
   }
 }
 
+/** Labels each write with its timestamp. The length of its commit wait shows the node's uncertainty. */
+function lane(self: Self): Lane<BadgesText> {
+  if (isMaster(self)) return { fill: 'empty', label: '', summary: { code: 'master' } }
+  if (self.memory.bounds === null) return { fill: 'full', label: '', summary: { code: 'unknown' } }
+  const [waiting] = uncommittedWrites(self)
+  if (waiting !== undefined) return { fill: 'third', label: `@${waiting.timestamp}`, summary: { code: 'waiting' } }
+  const { value, timestamp } = self.disk.versions.at(-1) ?? fail('an owner has no version')
+  return { fill: 'empty', label: `@${timestamp}`, summary: { code: 'holds', key: keyOf(self.id), value } }
+}
+
 /** A violation of real-time order has `badClock` only if there was one. */
 const clockArguments = (values: object) => ({ hasBadClock: 'badClock' in values })
 
@@ -46,6 +56,7 @@ export const createView = (t: TruetimeText): ViewDefinition<TrueTimeTypes> => ({
   describeOperation: operation => formatByKind(t.view.operation, operation),
   describeFact: (fact: Fact<TrueTimeFactTypes>) => describeFactByKind(t.facts, fact, { message: argumentsOf }),
   badge,
+  lane,
   invariants: {
     'external-consistency': withArguments(t.invariants['external-consistency'], clockArguments),
     'no-stale-read': withArguments(t.invariants['no-stale-read'], clockArguments),

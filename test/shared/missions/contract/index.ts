@@ -8,6 +8,7 @@ import { botsContract } from './bots.contract.ts'
 import { coverageContract } from './coverage.contract.ts'
 import { debriefContract } from './debrief.contract.ts'
 import { heldFaultsContract } from './held-faults.contract.ts'
+import { laneContract } from './lane.contract.ts'
 import { misconceptionsContract } from './misconceptions.contract.ts'
 import { mistakesContract } from './mistakes.contract.ts'
 import { namesContract } from './names.contract.ts'
@@ -29,6 +30,7 @@ const CONTRACTS = {
   names: namesContract,
   onlooker: onlookerContract,
   board: boardContract,
+  lane: laneContract,
   mistakes: mistakesContract,
   scoring: scoringContract,
   'held faults': heldFaultsContract,

@@ -54,6 +54,7 @@ export function fuzzLegalActions(mission: Mission, firstSeed: Seed, lastSeed: Se
             for (const message of self.inbox) mission.view.describeMessage(self, message)
             for (const request of self.requests) mission.view.describeRequest(self, request)
             mission.view.badge(self)
+            mission.view.lane(self)
           }
         },
       )
