@@ -17,6 +17,7 @@ import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
 import { NodeBoard, Pane } from '../../components/moment/panes.tsx'
 import { CardText } from '../../components/moment/past-card.tsx'
 import { replayFragment } from '../../model/replay/address.ts'
+import { formatPlayer, withPlayerNames } from '../../model/student/player-names.ts'
 import { StepReader } from '../../components/reader.tsx'
 import './compare-screens.css'
 
@@ -89,7 +90,7 @@ function Answer(props: CompareScreensProps) {
         <div class="compare-divider" />
         <Pane
           side="saw"
-          heading={texts.other({ node: other })}
+          heading={withPlayerNames(names, node, () => texts.other({ node: other }))}
           tools={
             across.length > 1 && (
               <SegmentedControl label={texts.otherNode} options={options} value={other} onChange={setOther} />
@@ -102,10 +103,10 @@ function Answer(props: CompareScreensProps) {
       </div>
       <footer>
         <Button kind="primary" iconAfter="right" onClick={onContinue}>
-          {texts.decisions}
+          {texts.continue}
         </Button>
         <p>
-          {texts.began({ fromMs })} {leader !== null && texts.newLeader({ leader })}
+          {texts.began({ fromMs })} {leader !== null && withPlayerNames(names, node, () => texts.newLeader({ leader }))}
         </p>
         <Button icon="play" onClick={() => onReplay(replayFragment({ atMs: fromMs, node }))}>
           {texts.replay({ fromMs })}
@@ -116,23 +117,26 @@ function Answer(props: CompareScreensProps) {
 }
 
 /** Says who was cut off from whom, from the point of view of a node's student. */
-function describeSides({ minority, majority }: Split, node: NodeId): string {
-  const withoutOwn = (nodes: readonly NodeId[]): NodeId[] => nodes.filter(other => other !== node)
+function describeSides({ minority, majority }: Split, node: NodeId, names: BoardContext['names']): string {
+  // The format `nodes` would drop names from a long list, to fit a card.
+  const othersIn = (side: readonly NodeId[]): string[] =>
+    side.filter(other => other !== node).map(other => (names[other] ? formatPlayer(names[other], other) : other))
+  const [few, many] = [othersIn(minority), othersIn(majority)]
   return minority.includes(node)
-    ? texts.sides.minority({ count: minority.length - 1, others: withoutOwn(minority), majority })
-    : texts.sides.others({ count: minority.length, minority, majority: [texts.you, ...withoutOwn(majority)] })
+    ? texts.sides.minority({ count: few.length, others: few, majority: many })
+    : texts.sides.others({ count: few.length, minority: few, majority: [texts.you, ...many] })
 }
 
 /** Shows the question or the answer of Compare screens. */
 export function CompareScreens(props: CompareScreensProps) {
-  const { split, node, part } = props
+  const { split, node, names, part } = props
   const isQuestion = part === 'question'
   return (
     <div class="compare-screens" data-part={part} role="group" aria-label={texts.title}>
       <header>
         <h2>
           {isQuestion ? texts.title : texts.questionAt(split)}{' '}
-          <em>{isQuestion ? texts.question : describeSides(split, node)}</em>
+          <em>{isQuestion ? texts.question : describeSides(split, node, names)}</em>
         </h2>
         {isQuestion && <p>{texts.sameInstant(split)}</p>}
       </header>

@@ -109,8 +109,12 @@ function EvaluatedDebrief({ clusters, screensPart, evaluated, ...props }: Evalua
     const round = { mission, recording, endMs: recordingEndMs(recording) }
     return split && { split, trace: results.trace, moments: new RoundMoments(round, results) }
   }, [last, screensPart === null])
-  function describe({ cluster: { index }, seat }: typeof last) {
-    const { id, name, names } = clusters[index] ?? fail('a part has a cluster')
+  function describe({ cluster: { index, results }, seat }: typeof last) {
+    const { id, name, names: allNames } = clusters[index] ?? fail('a part has a cluster')
+    // A latecomer's name must not stand for what the bot before them did.
+    const names = Object.fromEntries(
+      Object.entries(allNames).filter(([node]) => !results.quality.hasChangedHands(node)),
+    )
     const onReplay = (hash: string): void => void window.open(pathTo(`/replay/${id}${hash}`), '_blank', 'noopener')
     return { cluster: name, node: NODE_IDS[seat] ?? '', names, onReplay }
   }

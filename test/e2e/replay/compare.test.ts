@@ -19,6 +19,8 @@ import { waitForRound } from '../student/steps.ts'
 /** The lesson's partition, in which two nodes are cut off. The round is ended ten seconds after it. */
 const PARTITION = { fromMs: 115_000, atMs: 139_999 }
 const PLAYED_MS = 150_000
+/** Matches a classmate's short name and node. */
+const NAMED = String.raw`(Idle|Student\s\d) \([A-E]\)`
 
 /** Makes a page note whether it has ever shown a debrief. */
 const watchForDebrief = (page: Page): Promise<void> =>
@@ -68,8 +70,12 @@ describe.skipIf(isMissing('headless'))('Compare screens', () => {
     await pressSpaceFor(instructor, planTexts.screens.answer)
     const headings = await Promise.all(laptops.map(laptop => headingOf(laptop, 'answer')))
     for (const heading of headings) expect(heading).toContain(texts.questionAt(PARTITION))
-    expect(headings.filter(heading => /You and . were cut off from/.test(heading))).toHaveLength(2)
-    expect(headings.filter(heading => /\? . and . were cut off from you/.test(heading))).toHaveLength(3)
+    expect(
+      headings.filter(heading => new RegExp(`You and ${NAMED} were cut off from ${NAMED}, `).test(heading)),
+    ).toHaveLength(2)
+    expect(
+      headings.filter(heading => new RegExp(`\\? ${NAMED} and ${NAMED} were cut off from you`).test(heading)),
+    ).toHaveLength(3)
     await expectLayoutFits(first, [PHONE_VIEWPORT, SHORT_VIEWPORT], false)
     await expectLayoutFits(first, [LAPTOP_VIEWPORT])
 
@@ -77,9 +83,9 @@ describe.skipIf(isMissing('headless'))('Compare screens', () => {
     expect(await headingOf(first, 'answer')).toBe(headings[0])
     const otherNode = first.getByRole('radio').last()
     await otherNode.click()
-    await first.getByRole('region', { name: texts.other({ node: await otherNode.innerText() }) }).waitFor()
+    await first.getByRole('region', { name: `(${await otherNode.innerText()}) saw at the same moment` }).waitFor()
     await first.getByRole('button', { name: texts.replay(PARTITION) }).waitFor()
-    await first.getByRole('button', { name: texts.decisions }).click()
+    await first.getByRole('button', { name: texts.continue }).click()
     await first.locator('.debrief-screen').waitFor()
 
     await instructor.keyboard.press('ArrowLeft')

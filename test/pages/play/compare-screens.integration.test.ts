@@ -22,7 +22,7 @@ describe('Compare screens', () => {
 
   test('shows a lone student both sides during the question', async () => {
     const { ana } = await reachQuestion(0, 'mission')
-    await ana.findByRole('button', { name: texts.decisions })
+    await ana.findByRole('button', { name: texts.continue })
     expect(ana.all('.moment-pane')).toHaveLength(2)
   })
 
