@@ -10,7 +10,9 @@ import { contextAt, contextOf, itemsOf, subjectOf } from '#shared/analysis/incid
 import type { Evidence, Involvement } from '#shared/analysis/incidents/involvement.ts'
 import { RoundTrace } from '#shared/analysis/round-trace.ts'
 import type { TracedMessage } from '#shared/analysis/round-trace.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
 import { ReplaySeeker } from '#shared/recording/seek.ts'
+import type { SeekableRound } from '#shared/recording/seek.ts'
 import type { DecisionMoment } from '#shared/review/moments/moments.ts'
 import { drawScene, intervalOf, requestIdOf } from '#shared/review/story/diagram.ts'
 import type { Scene } from '#shared/review/story/diagram.ts'
@@ -28,6 +30,11 @@ import { texts } from '#text/story'
 import { COMPACT_WIDTH_MAX, fitsIn } from '../sequence/layout.ts'
 import { factIndexAt } from './replay.ts'
 import type { ReplayRound } from './replay.ts'
+
+/** What diagrams are drawn from. A debrief has that much without a whole replay. */
+export interface DiagramRound extends Pick<ReplayRound, 'mission' | 'evaluation' | 'endMs'> {
+  replayed: SeekableRound & Pick<ReplayResult, 'facts' | 'violations'>
+}
 
 /** The room for a diagram, in CSS pixels. */
 export interface PaneSize {
@@ -62,7 +69,7 @@ const kindOf = ({ kind }: { kind: string }): string => kind.replaceAll('-', ' ')
 const PLAIN_LABELS: SequenceLabels = { state: () => NO_STATE, message: kindOf, request: kindOf, reply: kindOf }
 
 /** Returns a round's trace. That of an earlier round does not know which messages a slow link delayed. */
-function traceOf({ evaluation, mission, replayed }: ReplayRound): RoundTrace {
+function traceOf({ evaluation, mission, replayed }: DiagramRound): RoundTrace {
   if (evaluation !== null) return evaluation.trace
   const { nodes, seed, settings } = replayed.recording.header
   const world = createWorld(mission, seed, settings)
@@ -137,12 +144,12 @@ export const intervalAt = (intervals: readonly Interval[], atMs: SimMs): Interva
 
 /** Draws the diagrams of one round. Each diagram replays the round once from the nearest checkpoint. */
 export class ReplayDiagrams {
-  readonly #round: ReplayRound
+  readonly #round: DiagramRound
   readonly #trace: RoundTrace
   /** Null for an earlier round, which has no node's state. */
   readonly #seeker: ReplaySeeker | null
 
-  constructor(round: ReplayRound) {
+  constructor(round: DiagramRound) {
     this.#round = round
     this.#trace = traceOf(round)
     this.#seeker = round.evaluation === null ? null : new ReplaySeeker(round.replayed)
@@ -155,8 +162,13 @@ export class ReplayDiagrams {
   /**
    * Returns the diagram of a decision. It always has the decision's mark and the message or request on its card. As far
    * as they fit, it also has the messages that the decision sent or rested on, the harm, and the rest of the evidence.
+   * `essential` are facts whose messages it must have.
    */
-  drawDecision({ source, incident }: Pick<DecisionMoment, 'source' | 'incident'>, size: PaneSize): SequenceDiagram {
+  drawDecision(
+    { source, incident }: Pick<DecisionMoment, 'source' | 'incident'>,
+    size: PaneSize,
+    essential: readonly Fact[] = [],
+  ): SequenceDiagram {
     const trace = this.#trace
     const context = incident === null ? this.#contextOfCard(source) : contextOf(trace.facts, incident)
     const ofIncident = incident && this.#round.evaluation?.incidents.evidenceOf(incident)
@@ -174,7 +186,7 @@ export class ReplayDiagrams {
     }
     const [nearest = {}, ...rest] = near
     const harm = ofIncident ? harmPartOf(context, ofIncident) : {}
-    return this.#drawFitted(withPart(scene, nearest), [...rest, harm, ...far], size)
+    return this.#drawFitted([nearest, itemsOf(trace, essential)].reduce(withPart, scene), [...rest, harm, ...far], size)
   }
 
   /** Divides a node's round into intervals, whose events fit a pane. Events of one instant stay together. */

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { describeReview, panelTitleOf } from '#shared/review/debrief/describe-review.ts'
@@ -6,23 +7,24 @@ import type { Review } from '#shared/review/debrief/reviews.ts'
 import type { SecondTry } from '#shared/review/debrief/second-try.ts'
 import { drawScreen, explainDecision } from '#shared/review/moments/pictures.ts'
 import type { Viewer } from '#shared/review/moments/pictures.ts'
-import { describeIncident, describeContributingMistake } from '#shared/describe/incident.ts'
+import { describeContributingMistake, describeExposure, describeIncident } from '#shared/describe/incident.ts'
 import { withOwnNode } from '#shared/describe/own-node.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
+import { SegmentedControl } from '../../components/controls.tsx'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { StillBoard } from '../../components/moment/panes.tsx'
 import { CardText, PastOptions } from '../../components/moment/past-card.tsx'
 import { texts } from '#text/student-debrief'
 import { describeIsolation, isolationsAt } from '#shared/review/debrief/isolation.ts'
-import type { Incident } from '#shared/sim/model/incident.ts'
 import { texts as incidentText } from '#text/incident'
 import { MissionMetrics } from './mission-metrics.tsx'
 
 const PANELS = ['saw', 'truth', 'advice'] as const
+const VIEWS = ['diagram', 'picture'] as const
 
 interface DecisionReviewProps {
   mission: Mission
@@ -30,11 +32,14 @@ interface DecisionReviewProps {
   review: Review
   viewer: Viewer
   secondTry: SecondTry | null
+  /** The sequence diagram of what was true, if a lost or late message explains the mistake. */
+  diagram: ComponentChildren
 }
 
 /** Explains one decision: a headline, its card with marked options, and three captions that each select a picture. */
-export function DecisionReview({ mission, debrief, review, viewer, secondTry }: DecisionReviewProps) {
+export function DecisionReview({ mission, debrief, review, viewer, secondTry, diagram }: DecisionReviewProps) {
   const [shown, setShown] = useState<(typeof PANELS)[number]>('truth')
+  const [view, setView] = useState<(typeof VIEWS)[number]>('diagram')
   const { screen, options, incident, decision: reviewed } = review.getMoment()
   const explanation = useMemo(
     () => explainDecision(mission, reviewed, viewer),
@@ -44,6 +49,7 @@ export function DecisionReview({ mission, debrief, review, viewer, secondTry }: 
     describeReview(mission, review, explanation),
   )
   const board = shown === 'saw' ? drawScreen(mission, screen, COMPACT_BOARD, viewer) : explanation[shown].board
+  const hasDiagram = shown === 'truth' && Boolean(diagram)
   return (
     <>
       <div class="debrief-account">
@@ -63,7 +69,15 @@ export function DecisionReview({ mission, debrief, review, viewer, secondTry }: 
         <PastOptions options={options} isOwn secondTry={secondTry} />
       </div>
       <div class="debrief-figure" data-panel={shown} data-unspoken>
-        <StillBoard board={board} />
+        {hasDiagram && (
+          <SegmentedControl
+            label={texts.views.label}
+            options={VIEWS.map(value => ({ value, label: texts.views[value] }))}
+            value={view}
+            onChange={setView}
+          />
+        )}
+        {hasDiagram && view === 'diagram' ? diagram : <StillBoard board={board} />}
       </div>
       <div class="debrief-panels">
         {PANELS.map((panel, index) => (
@@ -114,15 +128,16 @@ export function MetricsReview({ mission, debrief, viewer }: { mission: Mission; 
   )
 }
 
-/** Says what else led up to a harm: the fault, and the nearest other suspect unless it repeats the student's own. */
-function IncidentNote({ mission, incident, ownNode }: { mission: Mission; incident: Incident; ownNode: NodeId }) {
-  const { fault } = withOwnNode(ownNode, () => describeIncident(incident, mission))
-  const related = withOwnNode(ownNode, () => describeContributingMistake(incident, mission))
+/** Says what else led up to a mistake or its harm: the fault, and the nearest other suspect unless it repeats the student's own. */
+function IncidentNote({ mission, review, ownNode }: { mission: Mission; review: Review; ownNode: NodeId }) {
+  const { incident } = review.getMoment()
+  const fault = incident?.fault ?? review.getMissedMessage()
+  const related = incident && withOwnNode(ownNode, () => describeContributingMistake(incident, mission))
   return (
     <p>
       {fault && (
         <span data-part="fault">
-          <b>{texts.notes.fault(fault)}</b> {fault.sentence}{' '}
+          <b>{texts.notes.fault(fault)}</b> {withOwnNode(ownNode, () => describeExposure(fault, mission))}{' '}
         </span>
       )}
       {related && (
@@ -143,7 +158,6 @@ interface ReviewNotesProps {
 /** The lines below a review: first what belongs to its incident, and then what else the student could not see. */
 function ReviewNotes({ mission, debrief, review }: ReviewNotesProps) {
   const { node, otherViolation, brokenAssumption } = debrief
-  const incident = review?.getMoment().incident
   const excused = brokenAssumption && withOwnNode(node, () => describeIncident(brokenAssumption, mission))
   // What concerns the whole round is said once, below the review on which the debrief opens.
   const asides =
@@ -155,7 +169,7 @@ function ReviewNotes({ mission, debrief, review }: ReviewNotesProps) {
         ].filter(Boolean)
   return (
     <div class="debrief-note debrief-notes">
-      {incident && <IncidentNote mission={mission} incident={incident} ownNode={node} />}
+      {review && <IncidentNote mission={mission} review={review} ownNode={node} />}
       {excused && (
         <p class="debrief-assumption">
           {review?.kind !== 'broken-assumption' && excused.harm?.sentence} <b>{excused.decision?.sentence}</b>

@@ -4,7 +4,7 @@
 // the closing card. No key of the round is a shortcut, because a student may still be pressing it.
 
 import type { ComponentChildren } from 'preact'
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { Stint } from '#shared/analysis/decisions/decision-quality.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import type { Debrief, RoundEvaluation } from '#shared/review/debrief/debrief.ts'
@@ -29,6 +29,8 @@ import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
 import { DecisionReview, MetricsReview } from './decision-review.tsx'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { StillBoard } from '../../components/moment/panes.tsx'
+import { preload } from '../../loader/lazy-import.ts'
+import type { MistakeDiagram } from './mistake-diagram.tsx'
 import { getTabItem, setTabItem } from '../../storage/tab-storage.ts'
 import { ClusterResult, ResultBand } from './result.tsx'
 import { SecondTryOffer } from './second-try.tsx'
@@ -68,8 +70,8 @@ export interface StudentDebriefProps {
   mission: Mission
   recording: Recording
   seat: number
-  /** The evaluation of a round that ran in this page. */
-  liveEvaluation?: RoundEvaluation
+  /** The round's evaluation, from its run in this page or from a replay. */
+  liveEvaluation: RoundEvaluation
   /** In a class: the student's stints at this seat, from `liveEvaluation`, and their score for all their seats. */
   own?: { stints: readonly Stint[]; score: Debrief['score'] }
   names: BoardContext['names']
@@ -90,6 +92,15 @@ export interface StudentDebriefProps {
 
 type Step = 'review' | 'position' | 'illustration' | 'closing'
 
+/** Loads the diagram's code once it is needed. Until it arrives, which offline is never, a review shows its picture. */
+function useMistakeDiagram(isNeeded: boolean): typeof MistakeDiagram | undefined {
+  const [module, setModule] = useState<{ MistakeDiagram: typeof MistakeDiagram }>()
+  useEffect(() => {
+    if (isNeeded) void preload(() => import('./mistake-diagram.tsx').then(setModule))
+  }, [isNeeded])
+  return module?.MistakeDiagram
+}
+
 function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {
   const { mission, recording, names } = props
   const { play } = mission
@@ -99,6 +110,8 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const [revealed, setRevealed] = useState<ReadonlyMap<Review | null, SecondTry | null>>(
     () => new Map(hasSeenAnswer(recording) ? [[debrief.firstReview, null]] : []),
   )
+  const missed = useMemo(() => review?.getMissedMessage() ?? null, [review])
+  const Diagram = useMistakeDiagram(missed !== null)
   const recordings = useMemo(() => [recording], [recording])
   const position = findStartPosition(mission, recording.header.settings.position)
   const size = useMediaQuery(NARROW_QUERY) ? COMPACT_BOARD : WIDE_BOARD
@@ -134,7 +147,16 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     if (review === null) return <MetricsReview mission={mission} debrief={debrief} viewer={viewer} />
     const shared = { mission, review, viewer }
     if (openCard !== null) return <SecondTryOffer {...shared} card={openCard} onAnswer={showAnswer} />
-    return <DecisionReview {...shared} debrief={debrief} secondTry={revealed.get(review) ?? null} />
+    const diagram = Diagram && missed && (
+      <Diagram
+        mission={mission}
+        recording={recording}
+        evaluation={props.liveEvaluation}
+        review={review}
+        missed={missed}
+      />
+    )
+    return <DecisionReview {...shared} debrief={debrief} secondTry={revealed.get(review) ?? null} diagram={diagram} />
   }
 
   const replayHash = replayFragment({ node: debrief.node, decision: review?.id })

@@ -14,6 +14,8 @@ import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { sumBy } from '../../util/arithmetic.ts'
 import type { DecisionMoment, RoundMoments } from '../moments/moments.ts'
 import type { Isolation } from './isolation.ts'
+import { findMissedMessage } from './missed-message.ts'
+import type { MissedMessage } from './missed-message.ts'
 
 /** What a good decision is worth as an example. Restraint is a refusal or a wait. Any cost outweighs them all. */
 const MERITS = { restraint: 4, whileCutOff: 2, duringFault: 1 }
@@ -31,6 +33,8 @@ export interface Review {
   isHarmful: boolean
   /** Returns the same object each time. The first call replays the round up to the decision. */
   getMoment(this: void): Omit<DecisionMoment, 'source'>
+  /** Returns the lost or late message that explains the mistake, if one does. */
+  getMissedMessage(this: void): MissedMessage | null
 }
 
 /** What is known about a seat's round. */
@@ -71,7 +75,15 @@ function reviewAssumption({ mission, node, moments, brokenAssumption: incident }
   const moment = moments.momentOfAssumption(node, incident)
   if (moment.screen.state === 'crashed') return null
   const { id, decision } = incident
-  return { id, kind: 'broken-assumption', atMs: decision.atMs, source: null, isHarmful: true, getMoment: () => moment }
+  return {
+    id,
+    kind: 'broken-assumption',
+    atMs: decision.atMs,
+    source: null,
+    isHarmful: true,
+    getMoment: () => moment,
+    getMissedMessage: () => null,
+  }
 }
 
 /** Returns the right decision that is the best example, and the earliest of equals. Yields after each seek. */
@@ -132,6 +144,7 @@ export function* listReviewsInSteps(evaluation: SeatEvaluation): Generator<void,
       source,
       isHarmful: incident !== undefined && isHarmful(mission, incident),
       getMoment: () => moments.momentOf(source),
+      getMissedMessage: () => findMissedMessage(mission, results.trace, moments.momentOf(source)),
     }
   }
   const scored = decisions.filter(({ isCounted }) => isCounted).map(reviewOf)
