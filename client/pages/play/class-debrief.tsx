@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks'
+import { useContext, useState } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
@@ -20,6 +20,7 @@ import { StandaloneQuestion } from './standalone-question.tsx'
 import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { DebriefPlaceholder } from '../../screens/debrief/debrief-frame.tsx'
 import { useDebriefModule } from '../../screens/debrief/load.ts'
+import { OnDebriefReady } from '../../screens/debrief/round-then-debrief.tsx'
 import type { LobbyView } from '../../room/lobby-view.ts'
 
 const QUESTIONS_MAX = 3
@@ -53,6 +54,7 @@ export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobb
     own.map(({ seat }) => ({ node: NODE_IDS[seat] ?? '', cluster: name })),
   )
   const module = useDebriefModule()
+  const isBehindRound = useContext(OnDebriefReady) !== null
   const question = game.student.question.value
   // A second vote has a new number, so it comes to the front again.
   const [hiddenVote, setHiddenVote] = useState<number | null>(null)
@@ -131,7 +133,7 @@ export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobb
   return (
     <>
       {renderScreen()}
-      <DisconnectedBanner game={game} />
+      {!isBehindRound && <DisconnectedBanner game={game} />}
     </>
   )
 }

@@ -24,6 +24,7 @@ import { fetchClassSummary } from '../../api/classes.ts'
 import { NewTabLink } from '../../components/index.ts'
 import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { usePreloadDebrief } from '../../screens/debrief/load.ts'
+import { RoundThenDebrief } from '../../screens/debrief/round-then-debrief.tsx'
 import { pathTo } from '../../navigation/paths.ts'
 import { playUrl } from '../../navigation/seat-urls.ts'
 import { isTrialPage } from '../../storage/history-entry.ts'
@@ -206,18 +207,26 @@ function PhaseScreen({ game, work }: ScreenProps) {
       return <Briefing game={game} lobby={lobby} coach={coach} />
     case 'round':
       if (lobby.loadState !== '') return <Waiting game={game} text={common.loadState[lobby.loadState]} />
-      return seat !== null && isPlaying ? (
-        <RoundScreen game={game} lobby={lobby} seat={seat} />
-      ) : game.seating.value === null && game.student.studentId.value !== null ? (
+      if (isPlaying) break
+      return game.seating.value === null && game.student.studentId.value !== null ? (
         <NoSeatScreen game={game} coach={coach} />
       ) : (
         <Waiting game={game} text={texts.loadingMission} />
       )
     case 'debrief':
-      return <ClassDebrief key={lobby.round} game={game} lobby={lobby} work={work} />
+      break
     case 'closed':
       return <ClassEnded game={game} work={work} />
   }
+  const isOver = lobby.phase === 'debrief'
+  return (
+    <RoundThenDebrief
+      key={lobby.round}
+      round={seat?.round === lobby.round ? <RoundScreen game={game} lobby={lobby} seat={seat} isOver={isOver} /> : null}
+      debrief={isOver ? <ClassDebrief game={game} lobby={lobby} work={work} /> : null}
+      isUrgent={game.student.question.value !== null}
+    />
+  )
 }
 
 /** Opens solo practice in a new tab, so that this tab stays in the class. */

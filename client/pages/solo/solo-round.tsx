@@ -17,6 +17,7 @@ import { handOverRecording } from '../../storage/hand-over.ts'
 import { saveFile } from '../../storage/save-file.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import type { CourseStanding } from '../../screens/debrief/closing-card.tsx'
+import { RoundThenDebrief } from '../../screens/debrief/round-then-debrief.tsx'
 import { StudentDebrief } from '../../screens/debrief/student-debrief.tsx'
 import { SiteHeader } from '../../components/index.ts'
 import type { MenuItem } from '../../screens/round/menu.tsx'
@@ -48,12 +49,20 @@ export function SoloRound({ solo, onSave = saveRound, onGiveUp, ...debriefProps 
     addEventListener('pagehide', pauseAndSave, controller)
     return () => controller.abort()
   }, [solo])
-  if (solo.isOver.value) return <SoloDebrief solo={solo} {...debriefProps} />
-  if (seat === null) return null
   const end: MenuItem = onGiveUp
     ? { icon: 'cross', label: texts.giveUp, note: texts.giveUpNote, onPress: onGiveUp }
     : { icon: 'cross', label: texts.end, onPress: () => link.end() }
-  return <RoundScreen game={game} lobby={lobby} seat={seat} solo={{ ...link, end, pacing: link.pacing.value }} />
+  const controls = { ...link, end, pacing: link.pacing.value }
+  const isOver = solo.isOver.value
+  const wasEndedEarly = isOver && link.sim.world.nowMs < lobby.durationMs
+  return (
+    <RoundThenDebrief
+      key={solo}
+      round={seat && <RoundScreen game={game} lobby={lobby} seat={seat} solo={controls} isOver={isOver} />}
+      debrief={isOver ? <SoloDebrief solo={solo} {...debriefProps} /> : null}
+      skipsWait={wasEndedEarly}
+    />
+  )
 }
 
 interface SoloDebriefProps {

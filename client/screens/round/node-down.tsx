@@ -114,8 +114,15 @@ export function PausedOverlay({
   )
 }
 
+interface CrashedOverlayProps {
+  game: StudentSession
+  speed: number
+  /** False once the round is over. */
+  willRestart: boolean
+}
+
 /** Replaces the board of a crashed node, and counts down to its restart. */
-export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: number }) {
+export function CrashedOverlay({ game, speed, willRestart }: CrashedOverlayProps) {
   useTick(250)
   const remainingMs = useRestartCountdown(game.student.round.crash.value, speed, game.now())
   // Without a connection, the page cannot learn that the node has restarted.
@@ -126,7 +133,7 @@ export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: n
         <h2>{texts.crashed}</h2>
         <p>{texts.crashedNote}</p>
       </div>
-      {remainingMs === null || isRestartUnconfirmed ? (
+      {!willRestart ? null : remainingMs === null || isRestartUnconfirmed ? (
         <p class="crashed-count">
           <b>{isRestartUnconfirmed ? texts.backUnseen : texts.backUnknown}</b>
         </p>

@@ -37,7 +37,7 @@ import type { MenuItem } from './menu.tsx'
 import { PlayLayout } from './play-layout.tsx'
 import { answerQuestion, QuestionSheet } from './question.tsx'
 import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
-import { RoundTimer } from './round-timer.tsx'
+import { RoundOverCard, RoundTimer, TimeCall } from './round-timer.tsx'
 import { PacingStatus, SituationCard } from './situation-card.tsx'
 import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
 import { optionOfKey } from '../../model/vote-keys.ts'
@@ -77,6 +77,8 @@ interface RoundProps {
   solo?: SoloControls
   /** Disables sound and input, for replays. */
   isReadOnly?: boolean
+  /** Stops the board, removes every control, and calls time. */
+  isOver?: boolean
 }
 
 /** Plays sounds for a new situation, an answered client, an approaching deadline and an instructor's question. */
@@ -183,8 +185,9 @@ export function RoundScreen(props: RoundProps) {
   return <RoundPanels key={props.game.student.round} {...props} />
 }
 
-function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: RoundProps) {
+function RoundPanels({ game, lobby, seat: lastStep, solo, isOver = false, ...props }: RoundProps) {
   useTick(REFRESH_MS)
+  const isReadOnly = isOver || props.isReadOnly === true
   const { student, cards } = game
   const pacing = solo?.pacing
   // The page's clock may have run a little past the moment at which the round stopped.
@@ -204,8 +207,8 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const isQuestionOpen = question?.open === true
   // On a page that scrolls, the round starts with the board in view, and so does a question, which covers the board.
   useEffect(() => {
-    if (!isReadOnly) scrollTo(0, 0)
-  }, [isQuestionOpen])
+    if (props.isReadOnly !== true) scrollTo(0, 0)
+  }, [isQuestionOpen, isOver])
   const questionGuard = useMemo(createPressGuard, [])
   useLayoutEffect(() => questionGuard.show(String(isQuestionOpen && question.n), performance.now()))
   useShortcutKeys(event => {
@@ -231,16 +234,21 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       isUnguided: !showsRule,
     })
 
+  const lastFrame = useMemo(
+    () => (isOver ? { packets: student.round.packets(), atMs: student.round.displayTimeMs() } : null),
+    [isOver],
+  )
+
   const hasKeys = !isReadOnly && !isQuestionOpen
   const pausedForMs = student.round.pausedForMs() ?? 0
   const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
   const canSkip = solo !== undefined && pacing === undefined && card.isQuiet && !student.round.isPaused.value
   const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
   const ownName = names[self.id]
-  const drawers = listDrawers(game, seat)
+  const drawers = isOver ? [] : listDrawers(game, seat)
   const openDrawer = drawers.find(({ id }) => id === drawer.openId)
   // A question or a drawer already says what to do in the pause that it brings.
-  const isPauseShown = lobby.paused && question === null && openDrawer === undefined
+  const isPauseShown = lobby.paused && !isOver && question === null && openDrawer === undefined
   const result = student.round.result.value
   const pauseItem: MenuItem | undefined = solo && {
     icon: lobby.paused ? 'play' : 'pause',
@@ -249,6 +257,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   }
 
   function renderCard() {
+    if (isOver) return <RoundOverCard />
     if (failure !== undefined) return <Rethrow error={failure.error} />
     if (isCrashed) return <CrashedCard hasKeys={hasKeys} />
     return (
@@ -273,41 +282,43 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       player={ownName && formatPlayer(ownName, self.id)}
       goal={mission.play.goal}
       isFrozen={isFrozen}
-      centre={<RoundTimer lobby={lobby} nowMs={game.now()} />}
+      centre={!isOver && <RoundTimer lobby={lobby} nowMs={game.now()} isSilent={isReadOnly} />}
       tools={
-        <>
-          {result !== null && (
-            <span class="live-result">
-              <b>{formatVerdict(result)}</b> <span>{formatShareServed(result.availability)}</span>
-            </span>
-          )}
-          <ConnectionWarning game={game} />
-          {drawers.map(({ id, icon, title }) => (
-            <button
-              type="button"
-              class="play-tool"
-              aria-label={title}
-              aria-expanded={id === drawer.openId}
-              aria-keyshortcuts={id === RULES_DRAWER ? '?' : undefined}
-              onClick={() => drawer.toggle(id)}
-            >
-              <Icon name={icon} sizePx={20} />
-              <span class="play-tool-label">{title}</span>
-            </button>
-          ))}
-          {pauseItem !== undefined && (
-            <button
-              type="button"
-              class={isPauseShown ? 'play-tool play-resume' : 'play-tool play-pause'}
-              aria-label={pauseItem.label}
-              onClick={pauseItem.onPress}
-            >
-              <Icon name={pauseItem.icon} sizePx={20} />
-              {isPauseShown && <span class="play-tool-label">{pauseItem.label}</span>}
-            </button>
-          )}
-          <PlayMenu theme={game.theme} items={solo && pauseItem ? [pauseItem, solo.end] : []} />
-        </>
+        !isOver && (
+          <>
+            {result !== null && (
+              <span class="live-result">
+                <b>{formatVerdict(result)}</b> <span>{formatShareServed(result.availability)}</span>
+              </span>
+            )}
+            <ConnectionWarning game={game} />
+            {drawers.map(({ id, icon, title }) => (
+              <button
+                type="button"
+                class="play-tool"
+                aria-label={title}
+                aria-expanded={id === drawer.openId}
+                aria-keyshortcuts={id === RULES_DRAWER ? '?' : undefined}
+                onClick={() => drawer.toggle(id)}
+              >
+                <Icon name={icon} sizePx={20} />
+                <span class="play-tool-label">{title}</span>
+              </button>
+            ))}
+            {pauseItem !== undefined && (
+              <button
+                type="button"
+                class={isPauseShown ? 'play-tool play-resume' : 'play-tool play-pause'}
+                aria-label={pauseItem.label}
+                onClick={pauseItem.onPress}
+              >
+                <Icon name={pauseItem.icon} sizePx={20} />
+                {isPauseShown && <span class="play-tool-label">{pauseItem.label}</span>}
+              </button>
+            )}
+            <PlayMenu theme={game.theme} items={solo && pauseItem ? [pauseItem, solo.end] : []} />
+          </>
+        )
       }
       alerts={
         <>
@@ -322,13 +333,13 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       }
       board={
         isCrashed ? (
-          <CrashedOverlay game={game} speed={lobby.paused ? 0 : lobby.speed} />
+          <CrashedOverlay game={game} speed={lobby.paused ? 0 : lobby.speed} willRestart={!isOver} />
         ) : (
           <LiveBoard
             draw={draw}
             resetKey={card.situation?.key ?? ''}
-            packets={() => student.round.packets()}
-            nowMs={() => student.round.displayTimeMs()}
+            packets={() => lastFrame?.packets ?? student.round.packets()}
+            nowMs={() => lastFrame?.atMs ?? student.round.displayTimeMs()}
             theme={game.theme.value}
             isDisabled={isReadOnly || mistaken !== null}
             onAction={action => withPlayerNames(names, self.id, () => cards.act(action))}
@@ -344,18 +355,19 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
             </ErrorBoundary>
           )}
           <div class="play-notices">
+            {isOver && <TimeCall isAlone={game.isSolo} />}
             <DisconnectedBanner game={game} />
             <Announcement game={game} />
             {!isReadOnly && <StandInNotice game={game} />}
           </div>
-          <Toast game={game} />
+          {!isOver && <Toast game={game} />}
           <QuestionSheet game={game} />
           {openDrawer !== undefined && <Drawer key={openDrawer.id} drawer={openDrawer} onClose={drawer.close} />}
           {!isReadOnly && <GlossaryTooltip />}
         </>
       }
       left={
-        pacing === undefined ? (
+        isOver ? null : pacing === undefined ? (
           <SituationQueue mission={mission} queue={card.queue} onNext={cards.showNext} onSkip={skipAhead} />
         ) : (
           <PacingStatus pacing={pacing} />

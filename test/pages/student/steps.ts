@@ -2,6 +2,7 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { CONFIRM_MS_MIN, PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
+import { TIME_CALL_MS_MIN } from '#client/screens/debrief/round-then-debrief.tsx'
 import { missions } from '#shared/missions/index.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { texts as coachText } from '#text/coach'
@@ -78,8 +79,15 @@ export async function chooseMenuItem(tab: Tab, name: string): Promise<void> {
   for (const button of [playText.menu, name]) await tab.click('button', button)
 }
 
+/** Waits for the round to end, and spares the test the real seconds for which time is called. */
+export async function passTimeCall(tab: Tab): Promise<void> {
+  await tab.waitForNone('.round-timer')
+  if (tab.all('.time-call').length > 0) await tab.advance(TIME_CALL_MS_MIN, TIME_CALL_MS_MIN)
+}
+
 /** Waits for the debrief, and goes past its offer of a second try. */
 export async function waitForDebrief(tab: Tab): Promise<void> {
+  await passTimeCall(tab)
   await tab.find('.debrief-screen')
   if (tab.all('.debrief-offer').length > 0) await tab.click('button', debriefText.offer.showAnswer)
 }
