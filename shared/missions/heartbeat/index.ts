@@ -20,6 +20,7 @@ import { metrics } from './metrics.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
+import { findContributions } from './play/contributions.ts'
 import { createView } from './play/describe.ts'
 import { costOf, explainDecision } from './play/explain.ts'
 import { illustrateAbsorbedSuspicion } from './play/second-opinion.ts'
@@ -85,6 +86,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
+      findContributions: (trace, node, level) => findContributions(trace, node, level, t.play),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play, t.debrief.actual),
       costOf,

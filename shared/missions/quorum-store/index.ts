@@ -16,6 +16,7 @@ import { metrics } from './metrics.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons, createReplicaLessons } from './play/coach.ts'
+import { findContributions } from './play/contributions.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
@@ -102,6 +103,7 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
+      findContributions: (trace, node) => findContributions(trace, node, t.play),
       coach: () => createCoachLessons(t.play),
       cooperativeCoach: () => createReplicaLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),

@@ -14,6 +14,7 @@ import { leaderTracker, metrics } from './metrics.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
+import { findContributions } from './play/contributions.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { createPositions } from './play/positions.ts'
@@ -78,6 +79,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       board: (self, context) => drawBoard(self, context, t.play),
       situations: (self, level) => listSituations(self, level, t.play),
       idleStatus: self => describeIdle(self, t.play.idle),
+      findContributions: (trace, node) => findContributions(trace, node, t.play),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play, kit.raft.truth),
     },

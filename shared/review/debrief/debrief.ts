@@ -18,9 +18,11 @@ import { brokenAssumptionOf } from '../../sim/model/results.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RoundResult, StudentScore } from '../../sim/model/results.ts'
 import type { NodeId, RoundStart, Self } from '../../sim/model/types.ts'
+import type { Contribution } from '../../sim/model/view/contribution.ts'
 import type { GoalResult } from '../../sim/model/view/play.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { RoundMoments } from '../moments/moments.ts'
+import { findContributions } from './contributions.ts'
 import { findIsolations } from './isolation.ts'
 import type { Isolation } from './isolation.ts'
 import { replayWithObservers } from './observed-replay.ts'
@@ -45,6 +47,8 @@ export interface Debrief extends Reviews {
   /** The best incident that followed from a broken assumption. */
   brokenAssumption: Incident | null
   isolations: readonly Isolation[]
+  /** Who needed the student: at most three, in the order of time. */
+  contributions: readonly Contribution[]
   /** The mission's metrics at the end of the round, by id. */
   metrics: { readonly [id: string]: number | null }
   /** The node's state at the end of the round. Null if it was down, because a crashed node has no memory. */
@@ -150,6 +154,7 @@ export function* buildDebriefInSteps(
     otherViolation: isBlamed ? null : (results.occurrences().find(({ effect }) => isUnsafe(effect))?.effect ?? null),
     brokenAssumption,
     isolations,
+    contributions: findContributions({ mission, settings: header.settings, results, node, stints: own }),
     metrics: metricValues(metrics, endMs),
     finalSelf: getSim().world.nodes[seat]?.isUp === true ? getSim().self(seat) : null,
     illustratedFacts: mission.play.illustrate === undefined ? [] : results.trace.facts,

@@ -5,6 +5,7 @@ import type { Fact, FactOf } from '../facts.ts'
 import type { Mistake } from '../mistake.ts'
 import type { ClockMs, Level, MissionTypes, NodeEvent, NodeId, Self } from '../types.ts'
 import type { Board, BoardSize, PartialAction } from './board.ts'
+import type { Contribution, MissionTrace } from './contribution.ts'
 import type { GlobalState } from './screen.ts'
 
 /** A button on a decision card. */
@@ -239,6 +240,8 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
   resultLabels?: { served: string; report: { readonly [key: string]: string } }
   /** For a mission whose goal is a number: says whether one node reached it. Null if the node had no client. */
   goalResult?(facts: readonly Fact<S>[], node: NodeId): GoalResult | null
+  /** Returns what one node did for its peers in a finished round, whoever played it. It must take linear time. */
+  findContributions?(trace: MissionTrace<S>, node: NodeId, level: Level): readonly Contribution[]
   /** Three lessons. In a mission with roles, three for each role. A fourth may practise an adversary's role. */
   coach(role: string | undefined): readonly CoachLesson<S>[]
   /** The lessons for cards that only a cooperative round has. Their scripts set that round's timings. */
