@@ -49,9 +49,9 @@ export class Attempt {
   readonly #attack = signal<Attack>([])
   /** The attack while a fault is being dragged. */
   readonly #preview = signal<Attack | null>(null)
-  /** Set while the attack derives from one in a link, which earns no stars. */
-  #isBorrowed = false
-  /** The moves of the attack on the puzzle before this one. */
+  /** The moves that came from a link, also after a drag. An equal move that the player makes is not among them. */
+  readonly #borrowed = new WeakSet<Move>()
+  /** The moves of the attack on the puzzle before this one, or of a link's attack that does not win. */
   readonly #inherited: Attack
   /** The codes of the saved attempt, as this tab last read or wrote them. */
   #savedCodes: readonly string[]
@@ -70,21 +70,28 @@ export class Attempt {
     const checked = opening.from === 'address' ? checkAttack(game, opening.codes) : null
     if (checked?.ok === false) this.addressError = checked.error
     // After a reload, the address holds the player's own attack.
-    const isOwn =
-      opening.from === 'saved' || checked?.ok === false || (checked !== null && opening.codes.join() === saved.join())
+    const isReloaded = opening.from === 'address' && opening.codes.join() === saved.join()
+    // Another person's attack on the puzzle before must not replace what the player has begun here.
+    const hasBegun = opening.from === 'old' && opening.isBorrowed && !isFixed && saved.length > 0
+    const isOwn = opening.from === 'saved' || checked?.ok === false || isReloaded || hasBegun
     this.#set(decodeOffered(game, isOwn ? saved : opening.codes).slice(0, budget))
     // A sequel that opened already won would teach nothing.
-    if (opening.from === 'old' && this.picture.value.run.isWon) this.#set([])
+    if (opening.from === 'old' && !isOwn && this.picture.value.run.isWon) this.#set([])
     this.origin.value = isOwn ? (isFixed ? 'old' : 'saved') : opening.from
-    this.#isBorrowed = opening.from === 'old' ? opening.isBorrowed : !isOwn
+    if (this.origin.value === 'address') for (const move of this.attack) this.#borrowed.add(move)
     if (this.attack.length > 0) this.#history.value = [[]]
-    this.#inherited = this.origin.value === 'old' ? this.attack : []
+    this.#inherited = this.origin.value === 'saved' || this.picture.value.run.isWon ? [] : this.attack
     if (this.origin.value === 'old') this.#save()
   }
 
   /** The attack without a drag that is in progress. */
   get attack(): Attack {
     return this.#attack.value
+  }
+
+  /** An attack earns no stars while it has a move from a link. */
+  get #isBorrowed(): boolean {
+    return this.attack.some(move => this.#borrowed.has(move))
   }
 
   /** Opens the patched or fixed puzzle with the moves that this win needs. */
@@ -135,6 +142,7 @@ export class Attempt {
     const moved = { ...move, atMs }
     const shown = this.#preview.value ?? this.attack
     if (shown.some(other => isSame(other, moved))) return
+    if (this.attack.some(other => isSame(other, move) && this.#borrowed.has(other))) this.#borrowed.add(moved)
     const attack = this.attack.map(other => (isSame(other, move) ? moved : other))
     this.#preview.value = attack
   }
@@ -154,9 +162,9 @@ export class Attempt {
   }
 
   clear(): void {
+    const wasBorrowed = this.#isBorrowed
     this.#edit([])
-    this.#history.value = this.#isBorrowed ? [] : this.#history.value
-    this.#isBorrowed = false
+    if (wasBorrowed) this.#history.value = []
   }
 
   /** Shows the sentence first. After that, adds the next move of a shortest attack, and removes all other moves. */
@@ -167,7 +175,6 @@ export class Attempt {
     const next = shortest.find(move => !isMade(move))
     const hasOthers = shortest.filter(isMade).length < this.attack.length
     updatePuzzleProgress(id, { wasHelped: true })
-    this.#isBorrowed = false
     this.#edit(shortest.filter(move => move === next || isMade(move)))
     if (hasOthers) this.origin.value = 'hint'
   }

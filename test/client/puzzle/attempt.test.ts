@@ -5,8 +5,8 @@ import { Attempt } from '#client/model/puzzle/attempt.ts'
 import type { Opening } from '#client/model/puzzle/attempt.ts'
 import { layoutSequence } from '#client/model/sequence/layout.ts'
 import { SMALL_FONT, textWidth, truncateLabel } from '#client/model/sequence/geometry.ts'
-import { encodeMove } from '#shared/puzzles/moves.ts'
-import type { MessageMove, NodeMove } from '#shared/puzzles/moves.ts'
+import { encodeMove, isNodeMove } from '#shared/puzzles/moves.ts'
+import type { MessageMove, Move, NodeMove } from '#shared/puzzles/moves.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import { attackOf, gameWith } from '../../shared/puzzles/games.ts'
 
@@ -165,11 +165,59 @@ describe('the stars', () => {
     expect(stars()).toBe(3)
   })
 
-  test('are not given in a sequel for an attack from a link, which leaves the saved attempt alone', () => {
-    open().toggle(toB)
-    const sequel = open(open({ from: 'address', codes: [encodeMove(toC)] }).sequelOpening)
+  const openLink = (...moves: Move[]): Attempt => open({ from: 'address', codes: moves.map(encodeMove) })
+  const openSequel = (opening: Opening): Attempt => new Attempt(gameWith('second-opinion'), opening)
+
+  test('are given for the player’s own solution of the sequel to an attack from a link', () => {
+    openSequel(openLink(toC).sequelOpening).toggle(toB)
+    expect([stars(), loadPuzzleProgress('second-opinion').stars]).toEqual([0, 3])
+  })
+
+  test('are given in that sequel after a reload', () => {
+    const codes = openSequel(openLink(toC).sequelOpening).attack.map(encodeMove)
+    openSequel({ from: 'address', codes }).toggle(toB)
+    expect(loadPuzzleProgress('second-opinion').stars).toBe(3)
+  })
+
+  test('are given for an attempt at the sequel that was begun before the link, which leaves it alone', () => {
+    openSequel({ from: 'saved' }).toggle(toB)
+    const sequel = openSequel(openLink(toC).sequelOpening)
+    expect(sequel.attack).toEqual([toB])
     sequel.toggle(toC)
-    expect([sequel.attack, stars(), open().attack]).toEqual([[toC], 0, [toB]])
+    expect(loadPuzzleProgress('second-opinion').stars).toBe(3)
+  })
+
+  test.each([
+    ['undone', (attempt: Attempt) => attempt.undo()],
+    ['removed', (attempt: Attempt) => attempt.remove(toC)],
+  ])('are given once the moves of a link are %s', (_, takeBack) => {
+    const attempt = openLink(toC)
+    takeBack(attempt)
+    attempt.toggle(toC)
+    expect(stars()).toBe(3)
+  })
+
+  test('are given for a win that needs no move of the link', () => {
+    const attempt = openLink(toB)
+    attempt.toggle(toC)
+    expect([attempt.attack, stars()]).toEqual([[toC], 3])
+  })
+
+  test('are not given when Undo brings back the attack of a link', () => {
+    const attempt = openLink(toC)
+    attempt.remove(toC)
+    attempt.undo()
+    expect([attempt.attack, stars()]).toEqual([[toC], 0])
+  })
+
+  test('are not given for dragging the fault of a link', () => {
+    const gcPause = gameWith('gc-pause')
+    const pause = gcPause.puzzle.attack.find(isNodeMove)!
+    const early = { ...pause, atMs: 400 }
+    const attempt = new Attempt(gcPause, { from: 'address', codes: [encodeMove(early)] })
+    attempt.drag(early, pause.atMs)
+    attempt.endDrag()
+    expect([attempt.picture.value.run.isWon, attempt.merits]).toEqual([true, null])
   })
 
   test('stay with the player’s own attack after a reload', () => {
