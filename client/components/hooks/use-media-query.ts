@@ -11,3 +11,6 @@ export function useMediaQuery(query: string): boolean {
   }, [list])
   return list.matches
 }
+
+/** Tracks whether the user points with a finger, and so probably has neither a mouse nor keys. */
+export const useIsTouchScreen = (): boolean => useMediaQuery('(pointer: coarse)')

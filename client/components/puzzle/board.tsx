@@ -16,7 +16,7 @@ import { loadPuzzleProgress } from '../../storage/progress.ts'
 import type { Attempt } from '../../model/puzzle/attempt.ts'
 import { Announcer } from '../announcer.tsx'
 import { Button, SegmentedControl } from '../controls.tsx'
-import { useMediaQuery } from '../hooks/use-media-query.ts'
+import { useIsTouchScreen, useMediaQuery } from '../hooks/use-media-query.ts'
 import { Icon } from '../icon.tsx'
 import { SequenceFigure } from '../sequence/figure.tsx'
 import { describeMove } from './describe-move.ts'
@@ -26,15 +26,21 @@ import './puzzle.css'
 const PHONE = '(max-width: 45em)'
 const SHORT_PHONE = `${PHONE} and (max-height: 40em)`
 
+function UndoButton({ attempt }: { attempt: Attempt }) {
+  return (
+    <Button icon="undo" disabledReason={attempt.canUndo ? null : texts.noMove} onClick={() => attempt.undo()}>
+      {texts.undo}
+    </Button>
+  )
+}
+
 function Undo({ attempt }: { attempt: Attempt }) {
   return (
     <>
       <span class="puzzle-left">
         {texts.movesLeft({ count: attempt.game.puzzle.budget - attempt.picture.value.run.attack.length })}
       </span>
-      <Button icon="undo" disabledReason={attempt.canUndo ? null : texts.noMove} onClick={() => attempt.undo()}>
-        {texts.undo}
-      </Button>
+      <UndoButton attempt={attempt} />
     </>
   )
 }
@@ -189,10 +195,11 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
   const activeOf = <T extends Tool>(group: readonly T[]): T | undefined =>
     group.find(tool => tool === selected) ?? group[0]
   const isPhone = useMediaQuery(PHONE)
+  const isTouchScreen = useIsTouchScreen()
   const valuesOf = (tool: Tool) => ({
     tool: texts.tools[tool].name,
     sizeMs: tools[tool] ?? 0,
-    press: isPhone ? texts.tap : texts.click,
+    press: isPhone || isTouchScreen ? texts.tap : texts.click,
   })
   const howTo = (tool: Tool): string => texts.tools[tool].howTo(valuesOf(tool))
   const briefly = (tool: Tool): string => (tool === activeOf(nodeTools) ? texts.tapBar(valuesOf(tool)) : howTo(tool))
@@ -299,6 +306,9 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
                 <Undo attempt={attempt} />
                 <Hint attempt={attempt} />
               </>
+            )}
+            {outcome !== null && (puzzle.isFixed || attempt.notice.value === 'outOfMoves') && (
+              <UndoButton attempt={attempt} />
             )}
             {run.isWon && attempt.merits === null && <Button onClick={() => attempt.clear()}>{texts.clear}</Button>}
             <Button kind={showsPanels ? 'primary' : 'plain'} onClick={() => setShowsPanels(!showsPanels)}>

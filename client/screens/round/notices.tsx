@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
+import { useIsTouchScreen } from '../../components/hooks/use-media-query.ts'
 import { Icon } from '../../components/icon.tsx'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { ClientGlyph } from '../../components/stage/glyphs.tsx'
@@ -18,6 +19,7 @@ import { playSound } from '../../sound/index.ts'
  * Shows that a bot has taken over the student's node, with a button to take it back. Any action shortcut does so too.
  */
 export function StandInNotice({ game }: { game: StudentSession }) {
+  const isTouchScreen = useIsTouchScreen()
   return (
     <div class="stand-in" role="status">
       {game.isBotPlaying.value && (
@@ -25,7 +27,7 @@ export function StandInNotice({ game }: { game: StudentSession }) {
           <Icon name="bot" />
           <span>
             <b>{texts.standIn.title}</b>
-            {texts.standIn.how}
+            {!isTouchScreen && texts.standIn.how}
           </span>
           <Button onClick={game.resumeControl}>{texts.standIn.button}</Button>
         </p>

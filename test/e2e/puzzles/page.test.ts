@@ -137,6 +137,21 @@ describe.skipIf(isMissing('chromium'))('the page of a puzzle', () => {
       expect(await isOnScreen(page.getByRole('button', { name: texts.clear }))).toBe(true)
     })
 
+    test.each([
+      ['under the fix', true],
+      ['after a win', false],
+    ])('has the Undo button that its notice names, %s', async (_, isFixed) => {
+      const lastMs = startTimesOf(gcPause.setup).at(-1)!
+      const page = await openOnPhone(formatAddress({ ...gcPause, isFixed }, [pause, { ...pause, atMs: lastMs }]))
+      await page.locator('.puzzle-outcome h3').waitFor()
+      await page.touchscreen.tap(...(await pointOf(page, gcPause, { ...pause, atMs: 400 })))
+      await page.getByText(texts.notices.outOfMoves).waitFor()
+      const undo = page.getByRole('button', { name: texts.undo })
+      expect(await isOnScreen(undo)).toBe(true)
+      await undo.tap()
+      await page.getByText(texts.notices.outOfMoves).waitFor({ state: 'detached' })
+    })
+
     test('keeps the value of a bar in view while the diagram scrolls', async () => {
       const page = await openOnPhone(formatAddress(gcPause))
       await page.getByRole('button', { name: 'Zoom' }).tap()

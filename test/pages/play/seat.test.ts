@@ -45,6 +45,21 @@ describe("a student's seat", () => {
     await expect.poll(() => site.clock.advance(1).then(() => tab.text())).not.toContain(texts.standIn.title)
   })
 
+  test.each([
+    ['a keyboard', 0, true],
+    ['a touch screen', 5, false],
+  ])('names a key for taking the node back only where there is one: %s', async (_, maxTouchPoints, namesKey) => {
+    const { tab, instructor, command } = await takeSeat()
+    tab.profile.prepare = ({ navigator }) =>
+      Object.defineProperty(navigator, 'maxTouchPoints', { value: maxTouchPoints })
+    await tab.reload()
+    await tab.find('.round-timer')
+    await command({ kind: 'bot', student: instructor.lobby.clusters[0]!.seats[2]!.student, on: true })
+    await site.clock.advance(100)
+    await tab.find('.stand-in button', texts.standIn.button)
+    expect(tab.text().includes(texts.standIn.how)).toBe(namesKey)
+  })
+
   test('moves to a second tab and back', async () => {
     const { tab: first, code, instructor } = await takeSeat()
     const second = await first.profile.visit(`/?code=${code}`)
