@@ -1,5 +1,5 @@
 // Some static hosts redirect `solo.html?seed=7` to `solo`, and drop the query. Browsers keep the fragment across a
-// redirect, so every URL of the static site repeats its query there: `replay.html?handed#above?handed`. The boot script
+// redirect, so every URL of the static site repeats its query there: `sheet.html?handed#above?handed`. The boot script
 // restores the query before a page reads it.
 
 /** The frames of the demo class are left out: no host sees their URLs, whose fragments hold keys. */

@@ -1,13 +1,15 @@
+import { recordingChecksum } from '#shared/recording/format.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { HAND_OVER_PARAM, handOverRecording } from '../storage/hand-over.ts'
+import { handOverRecording } from '../storage/hand-over.ts'
+import { localPath } from './local-address.ts'
 import { pathTo } from './paths.ts'
 
 /** Timeout of the check that the server is reachable. */
 const TIMEOUT_MS = 4_000
 
 /**
- * Opens the replay of a recording that exists only in this page. `hash` selects the position, and `ownNode` is the
- * node that the user played. Returns null on success, otherwise the reason for the failure.
+ * Opens the replay of a recording that exists only in this page. The replay page stores it. `hash` selects the
+ * position, and `ownNode` is the node that the user played. Returns null on success, or else why it failed.
  */
 export async function openReplay(
   text: string,
@@ -30,7 +32,7 @@ export async function openReplay(
     tab?.close()
     return 'noNetwork'
   }
-  const url = pathTo(`/replay?${HAND_OVER_PARAM}${ownNode === undefined ? '' : `=${ownNode}`}${hash}`)
+  const url = localPath({ checksum: recordingChecksum(text), ownNode }, hash)
   if (tab === null) location.assign(url)
   else tab.location.replace(url)
   return null

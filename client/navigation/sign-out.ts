@@ -2,7 +2,7 @@
 // id (`safe-storage.ts`). Open tabs get a message, and leave for the start page. History entries and suspended pages
 // cannot be reached, so they compare the id when they come back.
 
-import { hasSignedOut, SIGN_OUT_KEY, storeItem, tryOr } from '../storage/safe-storage.ts'
+import { hasSignedOut, RECORDING_KEY_PREFIX, SIGN_OUT_KEY, storeItem, tryOr } from '../storage/safe-storage.ts'
 import { getHistoryState, isTrialPage, updateHistoryState } from '../storage/history-entry.ts'
 import { pathTo } from './paths.ts'
 
@@ -33,11 +33,16 @@ function deletePersonalKeys(area: 'localStorage' | 'sessionStorage'): void {
 
 const hasUnsavedWork = (): boolean => [...unsavedChecks].some(isUnsaved => isUnsaved())
 
-/** Tests whether the browser holds an identity, a key or work, and this page may remove them. */
-export const canSignOut = (): boolean =>
+/**
+ * Tests whether the browser holds an identity, a key or work, and this page may remove them. Watching a replay signs
+ * nobody in, so stored recordings count only on request.
+ */
+export const canSignOut = ({ countsRecordings = false } = {}): boolean =>
   !isDemo() &&
   !isTrialPage() &&
-  (listPersonalKeys('localStorage').length > 0 || Boolean(getHistoryState().credential) || hasUnsavedWork())
+  (listPersonalKeys('localStorage').some(key => countsRecordings || !key.startsWith(RECORDING_KEY_PREFIX)) ||
+    Boolean(getHistoryState().credential) ||
+    hasUnsavedWork())
 
 /** Warns before the page is closed or signed out while `isUnsaved` says that it has work only in memory. */
 export function warnOfUnsavedWork(isUnsaved: () => boolean, signal?: AbortSignal): void {

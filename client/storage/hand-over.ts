@@ -10,12 +10,6 @@ declare global {
 }
 
 /**
- * The query parameter that tells the replay page to show the recording that was handed over. Its value, if any, is the
- * node that the user played.
- */
-export const HAND_OVER_PARAM = 'handed'
-
-/**
  * Offers a recording's text to the tabs that this page opens. Returns whether the next page in this tab can read it
  * too, which needs enough session storage.
  */

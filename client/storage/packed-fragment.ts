@@ -25,7 +25,7 @@ async function decompress(bytes: Uint8Array<ArrayBuffer>): Promise<ArrayBuffer |
 }
 
 export const toBase64Url = (bytes: Uint8Array): string =>
-  btoa(String.fromCharCode(...bytes))
+  btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
     .replaceAll('=', '')

@@ -25,6 +25,9 @@ export const isStorageUnavailable = (): boolean =>
     return false
   }, true)
 
+/** Begins the key of each entry of `stored-recordings.ts`, which the pages that only delete them need not load. */
+export const RECORDING_KEY_PREFIX = 'netsplit-replay-'
+
 export const SIGN_OUT_KEY = 'netsplit-signed-out'
 
 /**

@@ -77,6 +77,12 @@ export type DecodeResult = { ok: true; recording: Recording; damage: string | nu
 /** Email, editors and version control may change line endings and other whitespace, so checksums do not cover them. */
 const LINE_BREAK = /\r\n?|\n/
 
+/** Returns 16 hexadecimal digits that identify a recording: the checksums of its header and of all its lines. */
+export function recordingChecksum(text: string): string {
+  const lines = text.split(LINE_BREAK).flatMap(line => line.trim() || [])
+  return checksumHex(lines[0] ?? '') + checksumHex(lines.join('\n'))
+}
+
 function decodeLine(savedLine: string): unknown {
   const line = savedLine.trim()
   const comma = line.indexOf(',')

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net'
 import { chromium } from 'playwright-core'
-import type { Browser, Page } from 'playwright-core'
+import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect } from 'vitest'
 import type { StartOptions } from '#server/start.ts'
 import { startTestServer } from '../server/harness/classroom.ts'
@@ -76,6 +76,14 @@ export async function launchForSimulation(): Promise<Browser> {
   const browser = await launchWith(defaultBrowserPath(), [...FLAGS, ...flags])
   closeLater(() => browser.close())
   return browser
+}
+
+/** Launches a browser whose storage is in the directory `profile`, and outlasts it. It is closed later. */
+export async function launchWithProfile(profile: string): Promise<BrowserContext> {
+  const args = [...FLAGS, ...SHORT_LIVED_FLAGS]
+  const context = await chromium.launchPersistentContext(profile, { executablePath: defaultBrowserPath(), args })
+  closeLater(() => context.close())
+  return watchContext(context)
 }
 
 let sharedInstance: Promise<Browser> | null = null

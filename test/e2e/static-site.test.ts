@@ -156,7 +156,13 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await leaveBriefing(page)
       await chooseMenuItem(page, 'End the round')
       await waitForDebrief(page)
-      await (await openReplay(page)).close()
+      const replay = await openReplay(page)
+      const address = replay.url()
+      await replay.close()
+      const again = await page.context().newPage()
+      await again.goto(address.replace('/replay?', '/replay.html?'))
+      await again.locator('.replay-name').waitFor()
+      await again.close()
       await continueToClosing(page)
       const sheet = await openTab(page.locator('.ws-links a').first())
       await sheet.locator('.ws-form').first().waitFor()
@@ -303,6 +309,10 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await runSetting(page, (await loadChallenge('quorum-store'))!, { readQuorum: 3, writeQuorum: 2 })
       const replay = await openTab(page.getByRole('button', { name: 'See how it happened' }))
       await replay.locator('.story-step').waitFor()
+      // This tab has no opener, and so only the address.
+      const tab = await page.context().newPage()
+      await tab.goto(replay.url())
+      await tab.locator('.story-step').waitFor()
     })
 
     test('opens without a host that has removed its trailing slash', async () => {

@@ -78,10 +78,16 @@ export function openSignOutDialog(): void {
   render(<SignOutDialog onClose={close} />, root)
 }
 
-/** Renders nothing unless the browser holds an identity, a key or work. */
-export function SignOutButton({ kind = 'button button-quiet' }: { kind?: string }) {
+/** Renders nothing unless `canSignOut`. */
+export function SignOutButton({
+  kind = 'button button-quiet',
+  countsRecordings = false,
+}: {
+  kind?: string
+  countsRecordings?: boolean
+}) {
   const { label } = common.signOut
-  return canSignOut() ? (
+  return canSignOut({ countsRecordings }) ? (
     <button
       type="button"
       class={`${kind} sign-out`}
@@ -98,6 +104,6 @@ export function SignOutButton({ kind = 'button button-quiet' }: { kind?: string 
 
 /** For the start page: the button, or the confirmation that the user has just signed out. */
 export function SignOutStatus() {
-  if (canSignOut()) return <SignOutButton kind="link" />
+  if (canSignOut({ countsRecordings: true })) return <SignOutButton kind="link" countsRecordings />
   return location.search === SIGNED_OUT_QUERY ? <b role="status">{common.signOut.done}</b> : null
 }

@@ -29,7 +29,7 @@ export function PrivacyPage() {
         right={
           <>
             <LanguageButtons />
-            <SignOutButton />
+            <SignOutButton countsRecordings />
           </>
         }
       />

@@ -1,19 +1,15 @@
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { ProgressNotice } from '../../components/notice.tsx'
-import { FogPanel, TopBar } from '../../components/index.ts'
+import { Button, FogPanel, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import type { ListedStint, RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts } from '#text/replay'
-import { HAND_OVER_PARAM, loadHandedOverRecording } from '../../storage/hand-over.ts'
-import {
-  loadRecordingById,
-  loadRecordingFile,
-  loadRecordingText,
-  loadSubmittedAttempt,
-  recordingIdFromPath,
-} from './load.ts'
+import { texts as addressTexts } from '#text/replay-address'
+import { currentFragment } from '../../boot/query-copy.ts'
+import { loadRecordingById, loadSubmittedAttempt, recordingIdFromPath } from './load.ts'
 import type { LoadState } from './load.ts'
+import { explainUnusableAddress, loadChosenFile, loadLocalRecording } from './load-local.ts'
 import type { ComponentChildren } from 'preact'
 import { RoundPage } from './round.tsx'
 import { hasStoredAccount, StoredRoundPage } from './stored-round.tsx'
@@ -23,6 +19,7 @@ import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { fetchDetails } from './load-class-recording.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
 import { parseAttemptQuery } from '../../navigation/attempt-address.ts'
+import { parseLocalQuery } from '../../navigation/local-address.ts'
 import { currentPath, pathTo } from '../../navigation/paths.ts'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 import { OpenRecording, useLatestLoad } from './open-recording.tsx'
@@ -33,60 +30,91 @@ const PROGRESS_DELAY_MS = 400
 /** Replaces metadata that failed to load. It hides every student's answers, whereas null would show them all. */
 const ANONYMOUS: RecordingInfo = { viewer: 'anyone', clusters: [], seats: [] }
 
-/** Returns the metadata of a round that was handed over, if the user played a node in it. */
-function ownRoundInfo({ replayed }: ReplayRound, ownNode: string | null): RecordingInfo | null {
+/** Returns the metadata of a local recording, if its address says that the reader played a node in it. */
+function ownRoundInfo({ replayed }: ReplayRound): RecordingInfo | null {
+  const ownNode = parseLocalQuery(location.search)?.ownNode
   const seats = replayed.recording.header.nodes.map(node => ({ node, name: null, isOwn: node === ownNode }))
   return seats.some(({ isOwn }) => isOwn) ? { viewer: 'student', clusters: [], seats } : null
 }
 
-/** The replay page. Loads a recording from the server by its URL, or from a local file. */
+/** Returns the part of the page's URL that names a recording. */
+const recordingAddress = (): string => location.pathname + location.search
+
+/** Returns the heading and the sentence that ask for the file of the round in the page's address. */
+function fileRequestTexts(): { title?: string; description?: string } {
+  if (parseLocalQuery(location.search) !== null) return addressTexts.needsFile
+  return currentFragment().includes('=') ? { description: addressTexts.anyFile } : {}
+}
+
+/** The replay page. Loads the recording that its URL names, from the server or the browser's storage, or a file. */
 export function App() {
   const [loading, startLoading] = useLatestLoad<LoadState>({ state: 'idle' })
-  // Null once a local file has replaced the server's recording.
+  // Null unless the recording is the server's.
   const [request, setRequest] = useState<{ id: string } | null>(null)
   const details = useLoaded(() => (request === null ? undefined : fetchDetails(request.id)), [request])
-  const [ownNode, setOwnNode] = useState(() => new URLSearchParams(location.search).get(HAND_OVER_PARAM))
   const [attemptInfo, setAttemptInfo] = useState<RecordingInfo | null>(null)
   // Also set if the round has failed to load, so that a stored score and its answers can be shown without it.
   const info = details === null ? attemptInfo : (details.info ?? ANONYMOUS)
   const featured = details?.featured ?? null
   const projection = useMemo(() => new Projection(), [])
-  const openId = (): void => {
+  // The latest file, until the page opens an address again.
+  const [chosen, setChosen] = useState<{ file: File; isForAddress: boolean } | null>(null)
+  const openedAddress = useRef('')
+  const isFinal = loading.state === 'ready' || (loading.state === 'failed' && !loading.canRetry)
+  const showsRound = loading.state === 'ready' || (isFinal && hasStoredAccount({ info, featured }))
+  // Once the round of the address has been shown, a file is another round, and the fragment is not about it.
+  const isForAddress = !showsRound && chosen?.isForAddress !== false
+
+  const openAddress = (): void => {
     const id = recordingIdFromPath(currentPath())
-    const attempt = id === null ? parseAttemptQuery(location.search) : null
-    if (attempt !== null)
-      startLoading((onState, signal) => loadSubmittedAttempt(attempt, setAttemptInfo, onState, signal))
-    if (id === null) return
-    setRequest({ id })
-    startLoading((onState, signal) => loadRecordingById(id, onState, signal))
+    const attempt = parseAttemptQuery(location.search)
+    const local = parseLocalQuery(location.search)
+    openedAddress.current = recordingAddress()
+    setRequest(id === null ? null : { id })
+    setAttemptInfo(null)
+    setChosen(null)
+    startLoading(async (onState, signal) => {
+      if (id !== null) return loadRecordingById(id, onState, signal)
+      if (attempt !== null) return loadSubmittedAttempt(attempt, setAttemptInfo, onState, signal)
+      if (local !== null) return loadLocalRecording(local.checksum, onState, signal)
+      const statusText = explainUnusableAddress()
+      return onState(statusText === null ? { state: 'idle' } : { state: 'failed', statusText, canRetry: false })
+    })
   }
   // The page stays, so that a projector goes on following it.
   const openRecording = (id: string, listed?: ListedStint): void => {
     replaceUrl(pathTo(`/replay/${id}${replayFragment({ node: listed?.node, stint: listed?.stint })}`))
-    openId()
+    openAddress()
   }
-  const openFile = (file: File): void => {
-    // The fragment names a moment of the previous recording.
-    if (loading.state === 'ready') replaceUrl(location.pathname + location.search)
+  const openChosen = (next: NonNullable<typeof chosen>): void => {
     setRequest(null)
-    setOwnNode(null)
     setAttemptInfo(null)
-    startLoading((onState, signal) => loadRecordingFile(file, onState, signal))
+    setChosen(next)
+    startLoading(async (onState, signal) => {
+      await loadChosenFile(next.file, next.isForAddress, onState, signal)
+      if (!signal.aborted) openedAddress.current = recordingAddress()
+    })
   }
+  const openFile = (file: File): void => openChosen({ file, isForAddress })
+  const remedyFor = ({ canRetry, isOtherRound }: Extract<LoadState, { state: 'failed' }>): ComponentChildren =>
+    isOtherRound && chosen !== null ? (
+      <Button onClick={() => openChosen({ ...chosen, isForAddress: false })}>{addressTexts.openAnyway}</Button>
+    ) : (
+      canRetry && (
+        <Button icon="again" onClick={() => (chosen === null ? openAddress() : openChosen(chosen))}>
+          {texts.failed.again}
+        </Button>
+      )
+    )
 
-  useEffect(() => {
-    const isHandedOver =
-      recordingIdFromPath(currentPath()) === null && new URLSearchParams(location.search).has(HAND_OVER_PARAM)
-    const handoffText = isHandedOver ? loadHandedOverRecording() : null
-    if (handoffText === null) openId()
-    else startLoading((onState, signal) => loadRecordingText(handoffText, 'netsplit.jsonl', onState, signal))
-  }, [])
+  useEffect(openAddress, [])
+  // Back and Forward between the files of one visit do not load the page again.
+  useWindowEvent('popstate', () => openedAddress.current === recordingAddress() || openAddress())
   useFileDrop(openFile)
   // A page without a round has no button that would take the previous one off the projector.
   useEffect(() => void (loading.state === 'failed' && projection.stop()), [loading.state])
   useWindowEvent('pagehide', () => projection.state.value === 'here' || projection.stop())
 
-  const isFinal = loading.state === 'ready' || (loading.state === 'failed' && !loading.canRetry)
   if (isFinal && request !== null && details === null) return <LoadingPage text={texts.replaying({ percent: 100 })} />
   switch (loading.state) {
     case 'fetching':
@@ -94,14 +122,12 @@ export function App() {
       return <LoadingPage text={loading.statusText} />
     case 'idle':
     case 'failed':
-      if (isFinal && hasStoredAccount({ info, featured })) return <StoredRoundPage info={info} featured={featured} />
+      if (showsRound) return <StoredRoundPage info={info} featured={featured} />
       return (
         <CardPage>
           <OpenRecording
-            texts={{ ...texts.open, again: texts.failed.again }}
-            failure={loading.state === 'failed' ? loading : null}
-            failureClass="replay-failure"
-            onRetry={openId}
+            texts={{ ...texts.open, ...(isForAddress && fileRequestTexts()) }}
+            failure={loading.state === 'failed' ? { text: loading.statusText, action: remedyFor(loading) } : null}
             onFile={openFile}
           />
         </CardPage>
@@ -112,7 +138,7 @@ export function App() {
           key={loading.loadCount}
           round={loading.round}
           id={loading.id}
-          info={info ?? ownRoundInfo(loading.round, ownNode)}
+          info={info ?? ownRoundInfo(loading.round)}
           featured={featured}
           text={loading.text}
           name={loading.name}

@@ -10,6 +10,10 @@ import { saveFile } from '../../storage/save-file.ts'
 import { listShares, createShare, revokeShare } from '../../api/shares.ts'
 import { language } from '#language'
 import { texts as all } from '#text/replay'
+import { texts as addressTexts } from '#text/replay-address'
+import { withQueryCopy } from '../../boot/query-copy.ts'
+import { parseLocalQuery } from '../../navigation/local-address.ts'
+import { isRecordingStored } from '../../storage/stored-recordings.ts'
 import { exportFormats } from '#shared/export/index.ts'
 import type { ExportFormatName } from '#shared/export/index.ts'
 import { AddressNotice } from '../../components/class/address-notice.tsx'
@@ -31,7 +35,7 @@ const describeShare = (share: RecordingShare): string =>
 interface ShareRoundDialogProps {
   /** The file of an earlier round lacks the stored facts, without which it may not open. */
   isEarlierRound?: boolean
-  /** The recording's id; null for a local file, which cannot be linked to. */
+  /** The recording's id; null unless it is a class's round on the server. */
   id: string | null
   /** The server's information about the recording, or null. */
   info: RecordingInfo | null
@@ -43,18 +47,22 @@ interface ShareRoundDialogProps {
   onClose: () => void
 }
 
-/** Shares a round as a file or, for instructors, by an expiring link. */
+/** Shares a round as a file and by a link. Only instructors can link to a class's round. */
 export function ShareRoundDialog({ isEarlierRound, id, info, fragment, text, name, onClose }: ShareRoundDialogProps) {
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzip(text)], 'application/gzip')
   return (
     <Dialog name="share-round" title={texts.title} onClose={onClose}>
-      {id !== null && (
-        <section class="share-part">
-          <h3>{texts.link}</h3>
-          {info?.viewer === 'instructor' ? <Links id={id} fragment={fragment} /> : <p class="quiet">{texts.only}</p>}
-        </section>
-      )}
+      <section class="share-part">
+        <h3>{texts.link}</h3>
+        {id === null ? (
+          <PageLink fragment={fragment} />
+        ) : info?.viewer === 'instructor' ? (
+          <Links id={id} fragment={fragment} />
+        ) : (
+          <p class="quiet">{texts.only}</p>
+        )}
+      </section>
       <section class="share-part">
         <h3>{texts.file}</h3>
         <Button
@@ -70,6 +78,19 @@ export function ShareRoundDialog({ isEarlierRound, id, info, fragment, text, nam
         </p>
       </section>
     </Dialog>
+  )
+}
+
+/** Offers the page's own address, and says what that needs: a local recording's file, or for homework a key. */
+function PageLink({ fragment }: { fragment: string }) {
+  const { share } = addressTexts
+  const local = parseLocalQuery(location.search)
+  const need = local === null ? share.attempt : isRecordingStored(local.checksum) ? share.stored : share.refused
+  return (
+    <>
+      <p class="quiet">{need}</p>
+      <CopyableLink label={share.label} url={withQueryCopy(new URL(fragment, location.href).href)} />
+    </>
   )
 }
 

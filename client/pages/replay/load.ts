@@ -19,7 +19,7 @@ export type LoadState =
   | { state: 'idle' }
   | { state: 'fetching'; statusText: string }
   | { state: 'replaying'; statusText: string }
-  | { state: 'failed'; statusText: string; canRetry: boolean }
+  | { state: 'failed'; statusText: string; canRetry: boolean; isOtherRound?: true }
   | LoadedRecording
 
 interface LoadedRecording {
@@ -32,7 +32,7 @@ interface LoadedRecording {
   loadCount: number
 }
 
-type OnState = (state: LoadState) => void
+export type OnState = (state: LoadState) => void
 /** Resolves to null after a failure or an abort. */
 type Loading = Promise<LoadedRecording | null>
 

@@ -1,7 +1,8 @@
 // What the replay shows until its recording has loaded.
 
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { Button, FilePicker, Notice } from '../../components/index.ts'
+import type { ComponentChildren } from 'preact'
+import { FilePicker, Notice } from '../../components/index.ts'
 
 type Load<State> = (onState: (state: State) => void, signal: AbortSignal) => Promise<unknown>
 
@@ -19,26 +20,20 @@ export function useLatestLoad<State>(initial: State): [state: State, start: (loa
 }
 
 interface OpenRecordingProps {
-  texts: Record<'title' | 'description' | 'button' | 'drop' | 'again', string>
-  failure: { statusText: string; canRetry: boolean } | null
-  failureClass: string
-  onRetry: () => void
+  texts: Record<'title' | 'description' | 'button' | 'drop', string>
+  /** `action` is a button that may help. */
+  failure: { text: string; action: ComponentChildren } | null
   onFile: (file: File) => void
 }
 
 /** Asks for a recording file, and says why the last recording could not be opened. */
-export function OpenRecording({ texts, failure, failureClass, onRetry, onFile }: OpenRecordingProps) {
-  const retryButton = (
-    <Button icon="again" onClick={onRetry}>
-      {texts.again}
-    </Button>
-  )
+export function OpenRecording({ texts, failure, onFile }: OpenRecordingProps) {
   return (
     <>
       {failure !== null && (
-        <div role="alert" class={failureClass}>
-          <Notice kind="info" action={failure.canRetry && retryButton}>
-            <b>{failure.statusText}</b>
+        <div role="alert" class="replay-failure">
+          <Notice kind="info" action={failure.action}>
+            <b>{failure.text}</b>
           </Notice>
         </div>
       )}

@@ -582,7 +582,7 @@ describe('ShareSheet', () => {
       expect(sheet(viewer)).not.toContain('Links')
       expect(sheet(viewer)).toContain(texts.links.only)
     }
-    expect(sheet(null, null)).not.toContain(texts.links.link)
+    expect(sheet(null, null)).toContain('PageLink')
     for (const rendered of [sheet('instructor'), sheet('anyone'), sheet(null, null)])
       expect(rendered).toContain(texts.links.download)
   })

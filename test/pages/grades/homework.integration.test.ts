@@ -9,6 +9,7 @@ import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { ClassWork, StudentCredentials } from '#shared/wire/work.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
+import { texts as replayAddressText } from '#text/replay-address'
 import { texts as addressText } from '#text/address'
 import { texts as homeText } from '#text/class-home'
 import { texts as gradeText } from '#text/grades'
@@ -20,6 +21,7 @@ import { createClassWithHomework } from '../../e2e/homework/steps.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { answerCorrectly } from '../../shared/missions/card-students.ts'
+import { openTool } from '../replay/steps.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass } from '../instructor/steps.ts'
 
@@ -164,6 +166,8 @@ test("a round's cell in the term table opens its replay on the student's node, o
   await tab.goto(link.getAttribute('href')!)
   await tab.find('.replay-name[data-digest-ok="true"]')
   expect(tab.url.hash).toContain('node=C')
+  await openTool(tab, 'share')
+  await tab.waitForText(replayAddressText.share.attempt)
 })
 
 describe("a lesson's homework slide", () => {

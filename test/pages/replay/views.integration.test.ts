@@ -69,7 +69,6 @@ describe('a replay with violations', () => {
     await tab.find(selector, texts.panes.saw({ node: 'B', isOwn: false }))
     await tab.advance(500)
     await tab.reload()
-    await chooseFile(tab, recording)
     await tab.find(selector)
     await tab.find('.replay-score')
   })
