@@ -43,6 +43,8 @@ export interface LocalRound {
   cluster: string
   /** The score that `onFact` keeps, if any. */
   results?: LiveCluster['results']
+  /** As in `SimulationDeps`. */
+  onInstantEnd?: () => void
   /** The progress before a reload. The round resumes there, paused. */
   played?: RoundProgress
 }
@@ -85,7 +87,7 @@ export function createLocalConnection(
   on: MessageHandlers,
   onFact: (fact: Fact) => void,
 ): LocalConnection {
-  const { mission, settings, seed, seat, results } = round
+  const { mission, settings, seed, seat, results, onInstantEnd } = round
   const { durationMs } = settings
   const now = (): number => performance.now()
   const ids = nodeIds(settings.nodes)
@@ -97,7 +99,7 @@ export function createLocalConnection(
     onFact(fact)
     view.observe(fact)
   }
-  const sim: Simulation = startSimulation({ mission, faults, sink }, seed, settings)
+  const sim: Simulation = startSimulation({ mission, faults, sink, onInstantEnd }, seed, settings)
   const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim, results }, seat)
   const page = {
     send: <K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void => {

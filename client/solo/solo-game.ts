@@ -69,6 +69,7 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress & Pick<Loca
       name: texts.you,
       cluster: texts.cluster,
       results,
+      onInstantEnd: evaluation.onInstantEnd,
       ...(played === undefined ? {} : { played }),
     },
     fact => {

@@ -16,7 +16,7 @@ const SLICE_MS = 1_000
  * the watcher. Each `next()` covers at most one simulated second. A damaged recording is replayed up to the damage.
  * Inputs after `endMs` are ignored. Like `replay()`, it stops after `REPLAY_FACTS_MAX` facts.
  */
-export function* watchReplayInSteps<W extends { onFact(fact: Fact): void }>(
+export function* watchReplayInSteps<W extends { onFact(fact: Fact): void; onInstantEnd?(): void }>(
   { header, entries }: Recording,
   mission: MissionModel,
   endMs: SimMs,
@@ -27,7 +27,8 @@ export function* watchReplayInSteps<W extends { onFact(fact: Fact): void }>(
     assert(fact.n < REPLAY_FACTS_MAX, 'the recording has too many facts')
     watcher.onFact(fact)
   }
-  const sim: Simulation = startRecordedSimulation({ mission, faults, sink, skipDigest: true }, header)
+  const onInstantEnd = (): void => watcher.onInstantEnd?.()
+  const sim: Simulation = startRecordedSimulation({ mission, faults, sink, onInstantEnd, skipDigest: true }, header)
   function* runTo(atMs: SimMs): Generator<void, void, void> {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
       sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))

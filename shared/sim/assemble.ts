@@ -20,6 +20,8 @@ export interface SimulationDeps {
   mission: MissionModel
   faults: FaultRegistry
   sink?: (fact: Fact) => void
+  /** Called just before the time advances, when the state of the current instant is final. */
+  onInstantEnd?: (() => void) | undefined
   skipDigest?: true
 }
 
@@ -41,6 +43,7 @@ export function assembleRun(deps: SimulationDeps, world: World): Run {
     ids,
     seatById: new Map(ids.map((id, seat) => [id, seat])),
     sink: deps.sink ?? (() => {}),
+    onInstantEnd: deps.onInstantEnd,
     computesDigest: deps.skipDigest !== true,
     folds,
     invariants,

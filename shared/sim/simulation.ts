@@ -133,7 +133,10 @@ const SKIPPED_INSTANTS_MAX = 100
 
 function nextFactTime(deps: SimulationDeps, world: World): SimMs | null {
   const seen = { hasFact: false }
-  const run = assembleRun({ ...deps, sink: () => void (seen.hasFact = true) }, cloneJson(world))
+  const run = assembleRun(
+    { ...deps, sink: () => void (seen.hasFact = true), onInstantEnd: undefined },
+    cloneJson(world),
+  )
   let atMs = nextEventTime(run)
   for (let count = 0; atMs !== null && count < SKIPPED_INSTANTS_MAX; count++) {
     runUntil(run, atMs)
@@ -158,7 +161,7 @@ function runUntil(run: Run, atMs: SimMs): void {
     const nextMs = Math.min(timerMs, eventMs)
     if (nextMs > atMs) break
     if (nextMs > world.nowMs) {
-      world.nowMs = nextMs
+      advanceTo(run, nextMs)
       firings = 0
     }
     // Events precede timers, so a message that arrives in the same millisecond as a timeout is still in time.
@@ -169,7 +172,12 @@ function runUntil(run: Run, atMs: SimMs): void {
       fireTimer(run, seat)
     }
   }
-  if (!world.ended && atMs > world.nowMs) world.nowMs = atMs
+  if (!world.ended && atMs > world.nowMs) advanceTo(run, atMs)
+}
+
+function advanceTo(run: Run, atMs: SimMs): void {
+  run.onInstantEnd?.()
+  run.world.nowMs = atMs
 }
 
 function dispatch(run: Run, event: ScheduledEvent): void {

@@ -21,6 +21,8 @@ import type { NodeId, RoundStart, Self } from '../../sim/model/types.ts'
 import type { Contribution } from '../../sim/model/view/contribution.ts'
 import type { GoalResult } from '../../sim/model/view/play.ts'
 import type { Simulation } from '../../sim/simulation.ts'
+import { LaneRecorder } from '../lanes.ts'
+import type { NodeLane } from '../lanes.ts'
 import { RoundMoments } from '../moments/moments.ts'
 import { findContributions } from './contributions.ts'
 import { findIsolations } from './isolation.ts'
@@ -38,6 +40,8 @@ export interface Debrief extends Reviews {
   node: NodeId
   /** The cluster's result. */
   result: RoundResult
+  /** The states of all nodes, by seat. */
+  lanes: readonly NodeLane[]
   /** The student's own result. Null if only a bot played the seat. */
   score: StudentScore | null
   /** Null if the goal is not a number, the seat changed hands, or the student violated safety. */
@@ -57,18 +61,22 @@ export interface Debrief extends Reviews {
   illustratedFacts: readonly Fact[]
 }
 
-/** Evaluates a running simulation for a seat's debrief. Call `onFact` with every fact, in order from fact 0. */
+/** Evaluates a running simulation for a seat's debrief. Connect `onFact` and `onInstantEnd` to it from its start. */
 export function watchRound(mission: Mission, round: RoundStart, getSim: () => Simulation, reviewedSeat?: number) {
   const results = watchResult(mission, round, getSim, { retainsCards: true, reviewedSeat })
   const metrics = createMetricFolds(mission, round)
+  const lanes = new LaneRecorder(mission, getSim)
   return {
     results,
     metrics,
+    lanes,
     getSim,
     onFact(fact: Fact): void {
       results.onFact(fact)
       foldMissionMetrics(metrics, fact)
+      lanes.onFact(fact)
     },
+    onInstantEnd: (): void => lanes.onInstantEnd(),
   }
 }
 export type RoundEvaluation = ReturnType<typeof watchRound> & { checkpoints?: readonly Checkpoint[] }
@@ -88,6 +96,10 @@ export function* evaluateInSteps(
     onFact(fact, sim) {
       replayed = sim
       evaluation.onFact(fact)
+    },
+    onInstantEnd(sim) {
+      replayed = sim
+      evaluation.onInstantEnd()
     },
     onSample({ world }) {
       const atMs = world.nowMs
@@ -123,7 +135,8 @@ export function* buildDebriefInSteps(
   const { header } = recording
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
   const endMs = recordingEndMs(recording)
-  const { results, metrics, getSim, checkpoints } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording, seat))
+  const { results, metrics, lanes, getSim, checkpoints } =
+    liveEvaluation ?? (yield* evaluateInSteps(mission, recording, seat))
   const { incidents } = results
   const own = stints ?? results.quality.result().filter(stint => stint.seat === seat)
   const decisions = own.flatMap(stint => stint.decisions)
@@ -149,6 +162,7 @@ export function* buildDebriefInSteps(
     })),
     node,
     result: results.result(),
+    lanes: lanes.lanes(),
     score: results.scoreOf(own),
     goalResult: isBlamed || isShared ? null : (mission.play.goalResult?.(results.trace.facts, node) ?? null),
     otherViolation: isBlamed ? null : (results.occurrences().find(({ effect }) => isUnsafe(effect))?.effect ?? null),

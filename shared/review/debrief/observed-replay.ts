@@ -10,9 +10,10 @@ import type { Simulation } from '../../sim/simulation.ts'
 /** Maximum number of regular samples in a round. They are at least a second apart. */
 const SAMPLES_MAX = 300
 
-/** Observes a replay: each fact as it happens, and the world between events at each sample time. */
+/** Observes a replay: each fact as it happens, the end of each instant, and the world between events at each sample time. */
 export interface ReplayObserver {
   onFact?(fact: Fact, sim: Simulation): void
+  onInstantEnd?(sim: Simulation): void
   onSample?(sim: Simulation): void
   extraSampleTimesMs?: readonly SimMs[]
 }
@@ -34,7 +35,13 @@ export function* replayWithObservers(
   const sink = (fact: Fact): void => {
     for (const observer of observers) observer.onFact?.(fact, sim)
   }
-  const sim: Simulation = startRecordedSimulation({ mission, faults, sink, skipDigest: true }, recording.header)
+  const onInstantEnd = (): void => {
+    for (const observer of observers) observer.onInstantEnd?.(sim)
+  }
+  const sim: Simulation = startRecordedSimulation(
+    { mission, faults, sink, onInstantEnd, skipDigest: true },
+    recording.header,
+  )
   let next = 0
   for (const atMs of [...times].toSorted((a, b) => a - b)) {
     for (let input = inputs[next]; input !== undefined && input.atMs <= atMs; input = inputs[++next]) sim.submit(input)

@@ -86,6 +86,7 @@ export interface Run {
   readonly ids: readonly NodeId[]
   readonly seatById: ReadonlyMap<NodeId, number>
   readonly sink: (fact: Fact) => void
+  readonly onInstantEnd: (() => void) | undefined
   readonly computesDigest: boolean
   /** The handlers of all invariants, by kind of fact. */
   readonly folds: ReadonlyMap<string, readonly BoundFactHandler[]>

@@ -23,15 +23,14 @@ function badge(self: Self): Badge<BadgesText> {
 
 /**
  * Gives each decision a shade of its own, so that disagreement shows. A lane may not read the clock, so a general
- * enters a battle with its first move or message in it.
+ * enters a battle with its first move or message in it. The command passes by the clock, which is no change of leader.
  */
 function lane({ id, peers, disk: { moves }, memory: { notes } }: Self): Lane<BadgesText> {
   const battle = Math.max(moves.battle, notes.battle)
   const decision = moves.battle === battle ? moves.decision : null
-  const isLeader = commanderIn([id, ...peers].toSorted(), battle) === id
-  if (decision === null)
-    return { fill: 'empty', isLeader, label: '', summary: { code: isLeader ? 'commander' : 'undecided' } }
-  return { fill: decision === 'attack' ? 'full' : 'third', isLeader, label: '', summary: { code: 'decided', decision } }
+  const commands = commanderIn([id, ...peers].toSorted(), battle) === id
+  if (decision === null) return { fill: 'empty', label: '', summary: { code: commands ? 'commander' : 'undecided' } }
+  return { fill: decision === 'attack' ? 'full' : 'third', label: '', summary: { code: 'decided', decision } }
 }
 
 /** Returns the general whom a client stands for. */
