@@ -10,7 +10,7 @@ import { setUpApp } from './browser.ts'
 
 /** Reference screenshots of the style guide. `UPDATE_VISUAL=1 npm run test:integration -- styleguide` renews them. */
 const FOLDER = join(import.meta.dirname, 'styleguide')
-const PARTS = ['bar', 'nodes', 'packets', 'judge', 'keys', 'inbox', 'faults', 'state-panel', 'timeline', 'fog']
+const PARTS = ['bar', 'nodes', 'packets', 'judge', 'keys', 'inbox', 'faults', 'state-panel', 'lanes', 'fog']
 const THEMES = ['dark', 'light']
 /**
  * Browser builds antialias text slightly differently. These are the colour tolerance per pixel, and the share of pixels

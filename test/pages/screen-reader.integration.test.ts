@@ -85,6 +85,6 @@ describe('a screen reader', () => {
     const tab = await site.visit('/replay')
     const file = new File([encodeRecording(recordRound('heartbeat'))], 'round.jsonl')
     await tab.user.upload(await tab.find('input[type="file"]'), file)
-    expect((await tab.find('.timeline-cursor')).getAttribute('aria-valuetext')).toMatch(/^\d\d:\d\d\.\d$/)
+    expect((await tab.find('.lanes-cursor')).getAttribute('aria-valuetext')).toMatch(/^\d\d:\d\d\.\d$/)
   })
 })

@@ -110,8 +110,8 @@ async function rasterize(source: string): Promise<Blob> {
 }
 
 /**
- * Downloads the `svg` of a `SequenceFigure` as it is shown, in the page's theme, under the sentence of its story's
- * `step`. `name` has no extension.
+ * Downloads a figure in the colours that it has in the page. A `SequenceFigure` can stand under the sentence of its
+ * story's `step`. `name` has no extension.
  */
 export async function saveFigure(
   svg: SVGSVGElement,

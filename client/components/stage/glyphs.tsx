@@ -226,16 +226,13 @@ export function MiniTopology({ nodes, partitionIndex = null }: MiniTopologyProps
   )
 }
 
-/** The cracked ring that marks a violation. */
+/** The cracked ring that marks a violation, 16 units wide, around the origin. */
+export const VIOLATION_PATH = 'M-1-7A7 7 0 0 0-3 6L-1 2L-4 0L0-3zM3-6.5A7 7 0 0 1 2 7L3 3L0 1L4-2z'
+
 export function ViolationGlyph() {
   return (
     <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-      <path
-        d="M-1-7A7 7 0 0 0-3 6L-1 2L-4 0L0-3zM3-6.5A7 7 0 0 1 2 7L3 3L0 1L4-2z"
-        fill="none"
-        stroke="var(--fault)"
-        stroke-width="2"
-      />
+      <path d={VIOLATION_PATH} fill="none" stroke="var(--fault)" stroke-width="2" />
     </svg>
   )
 }

@@ -50,7 +50,7 @@ export function describeDrop({ atMs, message }: ManualDrop, mission: Mission): {
   return { label: texts.drop.label(values), sentence: texts.drop.sentence(values) }
 }
 
-/** Describes what a fault did in a live cluster or a replayed round. */
+/** Describes what a fault did in a live cluster. */
 export const describeEffectOf = (
   { faultEffects, exposed }: { faultEffects: FaultEffects; exposed: ExposedCounts },
   { fact, nodes }: ObservedFault,

@@ -6,6 +6,8 @@ import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 /** What a link asks for. Whatever it leaves out, the replay chooses. */
 export interface ReplayAddress {
   atMs?: SimMs | undefined
+  /** Asks for the overview, even at a node or a mistake. An address that names neither opens it anyway. */
+  showsCluster?: boolean | undefined
   /** The node whose screen is shown. Its answers are listed too, unless `listsCluster` is set. */
   node?: NodeId | undefined
   /** Selects a student if the node had several: 0 for its first, or the number of the handover that seated them. */
@@ -17,7 +19,7 @@ export interface ReplayAddress {
   step?: number | undefined
   /** Whether the truth is drawn as a sequence diagram. */
   showsDiagram?: boolean | undefined
-  /** Whether playback starts at once. */
+  /** Whether playback starts at once. It leads up to the next mistake of the list, and stops there. */
   isPlaying?: boolean | undefined
   /** Gives the page the projector's layout. A mistake's answer is covered in `question`. */
   projector?: 'question' | 'answer' | undefined
@@ -37,7 +39,8 @@ export function replayFragment({ atMs, node, stint, listsCluster, decision, step
     t: atMs === undefined ? undefined : Math.round(atMs),
     node,
     stint,
-    list: listsCluster === true ? 'cluster' : undefined,
+    list: listsCluster === true && view.showsCluster !== true ? 'cluster' : undefined,
+    show: view.showsCluster === true ? 'cluster' : undefined,
     decision,
     step,
     view: view.showsDiagram === true ? 'diagram' : undefined,
@@ -70,6 +73,7 @@ export function parseReplayFragment(fragment: string): ParsedAddress {
     node: textOf('node'),
     stint: numberOf('stint'),
     listsCluster: params.get('list') === 'cluster',
+    showsCluster: params.get('show') === 'cluster',
     decision: textOf('decision', 'incident', 'correct'),
     step: numberOf('step'),
     showsDiagram: params.get('view') === 'diagram',

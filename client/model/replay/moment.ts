@@ -4,6 +4,7 @@ import { subjectOf } from '#shared/analysis/incidents/involvement.ts'
 import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
 import { describeFault } from '#shared/describe/faults.ts'
 import { incidentTitle } from '#shared/describe/incident.ts'
+import { invariantName } from '#shared/describe/invariant-name.ts'
 import { withOwnNode } from '#shared/describe/own-node.ts'
 import type { MarkedOption } from '#shared/review/moments/marked-options.ts'
 import type { DecisionMoment, NodeScreen } from '#shared/review/moments/moments.ts'
@@ -13,10 +14,12 @@ import type { Incident, IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import { texts as all } from '#text/replay'
+import { isListedFault } from '../cluster/listed-faults.ts'
+import { describeState } from '../lanes/overview.ts'
 import type { Position } from './navigator.ts'
 import type { Period } from './periods.ts'
 import type { ReplayRound } from './replay.ts'
-import { isListedFault } from './rows.ts'
+import { describeChange, describeListedFault } from './replay-text.ts'
 import type { ReplayLists } from './rows.ts'
 
 const texts = all.headline
@@ -25,7 +28,9 @@ const texts = all.headline
 export interface ShownMoment {
   /** Empty if nothing in particular is going on. */
   headline: string
-  /** Null for an earlier round. */
+  /** A line below the headline. */
+  detail?: string
+  /** Null for an earlier round, and in the overview. */
   screen: NodeScreen | null
   /** Null unless the chosen row is a decision. */
   decision: DecisionMoment | null
@@ -74,12 +79,13 @@ function subjectOfBoard({ mission }: ReplayRound, screen: NodeScreen | null): st
   return drawScreen(mission, screen, COMPACT_BOARD, { isOwn: false, names: {} }).subject
 }
 
-function atInstant({ round, lists }: Source, node: NodeId, atMs: SimMs): ShownMoment {
-  const screen = round.moments?.screenAt(node, atMs) ?? null
+/** `node` is null in the overview. */
+function atInstant({ round, lists }: Source, node: NodeId | null, atMs: SimMs): ShownMoment {
+  const screen = node === null ? null : (round.moments?.screenAt(node, atMs) ?? null)
   const fault = round.observer.faultsAt(atMs).findLast(isListedFault)
   const isStopped = ({ reason, fromMs, toMs }: Period): boolean =>
     (reason === 'crashed' || reason === 'paused') && fromMs <= atMs && atMs < toMs
-  const stop = lists.periodsOf(node).find(({ period }) => isStopped(period))?.period
+  const stop = node === null ? undefined : lists.periodsOf(node).find(({ period }) => isStopped(period))?.period
   return {
     headline: stop ? texts.periods[stop.reason](stop) : fault ? describeFault(fault.type, fault.params) : '',
     screen,
@@ -113,9 +119,12 @@ function atIncident(source: Source, outline: IncidentOutline, instant: () => Sho
 }
 
 /** Returns what a position shows. It costs at most one seek, and one search for an incident. */
-export function momentAt(source: Source, { row, node, atMs }: Pick<Position, 'row' | 'node' | 'atMs'>): ShownMoment {
-  const { moments, evaluation } = source.round
-  const instant = (): ShownMoment => atInstant(source, node, atMs)
+export function momentAt(
+  source: Source,
+  { row, node, atMs, showsCluster }: Pick<Position, 'row' | 'node' | 'atMs' | 'showsCluster'>,
+): ShownMoment {
+  const { mission, moments, evaluation } = source.round
+  const instant = (): ShownMoment => atInstant(source, showsCluster ? null : node, atMs)
   switch (row?.kind) {
     case 'incident':
       return atIncident(source, row.outline, instant)
@@ -131,8 +140,21 @@ export function momentAt(source: Source, { row, node, atMs }: Pick<Position, 'ro
         ...instant(),
         headline: texts.stored({ node: row.node, verdict: row.answer.mistake?.severity ?? 'right' }),
       }
-    case 'fault':
-      return { ...instant(), headline: describeFault(row.fault.type, row.fault.params) }
+    case 'fault': {
+      const { counts, harm } = describeListedFault(source.round, row)
+      const detail = showsCluster ? `${counts} ${harm ?? ''}`.trim() : ''
+      return { ...instant(), headline: describeFault(row.fault.type, row.fault.params), detail }
+    }
+    case 'state': {
+      const values = { node: row.segment.node, state: describeState(mission, row.segment) }
+      const detail = describeChange(source.round, row.segment)
+      return { ...instant(), headline: texts.state[row.leadership ?? 'other'](values), detail }
+    }
+    case 'violation': {
+      const { invariant } = row.violation
+      const detail = mission.scoring.invariants[invariant]?.statement ?? ''
+      return { ...instant(), headline: all.list.violated({ name: invariantName(mission, invariant), more: 0 }), detail }
+    }
     case 'period':
       return { ...instant(), headline: texts.periods[row.period.reason](row.period) }
     case 'question':

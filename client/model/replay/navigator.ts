@@ -10,13 +10,18 @@ import type { ParsedAddress, ReplayAddress } from './address.ts'
 import { createPlaybackClock } from './playback-clock.ts'
 import type { PlaybackClock } from './playback-clock.ts'
 import type { ReplayRound } from './replay.ts'
-import { cursorOf, isProblem, nodeOf } from './rows.ts'
+import { cursorOf, isDecision, isProblem, nodeOf } from './rows.ts'
 import type { ReplayLists, Row } from './rows.ts'
+
+/** A replay that opens on the overview plays a round of five minutes in little more than one. */
+const OVERVIEW_SPEED = 4
 
 /** What a replay shows. */
 export interface Position {
   atMs: SimMs
-  /** The node whose screen is shown. */
+  /** Whether the overview is shown, or else the two panes of one node. With the overview, the list is the cluster's. */
+  showsCluster: boolean
+  /** The node whose screen is shown. In the overview it is the last one that a row was about. */
   node: NodeId
   /** Whether the list is the cluster's, or else that node's. */
   listsCluster: boolean
@@ -43,6 +48,8 @@ export class ReplayNavigator {
 
   readonly #position
   readonly #now: () => number
+  /** Set while the playback runs that a link has started. */
+  #stopsAtMistake = false
 
   constructor(
     round: ReplayRound,
@@ -58,6 +65,7 @@ export class ReplayNavigator {
     this.clock = createPlaybackClock(round.endMs)
     this.#position = signal(this.#resolve(address))
     this.open(address)
+    if (this.position.showsCluster && address.isPlaying !== true) this.clock.setSpeed(OVERVIEW_SPEED, now())
   }
 
   get position(): Position {
@@ -66,8 +74,8 @@ export class ReplayNavigator {
 
   /** The address of the current position. */
   get address(): ReplayAddress {
-    const { atMs, node, listsCluster, row, step, showsDiagram } = this.position
-    return { atMs, node, listsCluster, decision: row?.id, step: step === null ? undefined : step + 1, showsDiagram }
+    const { row, step, isRevealed: _isRevealed, ...shared } = this.position
+    return { ...shared, decision: row?.id, step: step === null ? undefined : step + 1 }
   }
 
   /** The fragment of the current moment, without the step of its story. */
@@ -82,36 +90,61 @@ export class ReplayNavigator {
     if (answers?.scored === undefined || answers.scored === null) return this.lists.cluster
     const isListed = (other: Row): boolean =>
       this.listsUnscored.value || other === row || (other.kind === 'answer' && other.isHarmful)
-    return [...this.lists.periodsOf(node), ...answers.scored, ...answers.unscored.filter(isListed)].toSorted(
+    const context = [...this.lists.periodsOf(node), ...this.lists.leaderChangesOf(node)]
+    return [...context, ...answers.scored, ...answers.unscored.filter(isListed)].toSorted(
       (a, b) => a.atMs - b.atMs || (a.kind === 'answer' && b.kind === 'answer' ? a.decision.fact - b.decision.fact : 0),
     )
   }
 
-  /** Goes to an address. Without a moment, that is the best incident of the node or of the cluster. */
+  /** Goes to an address. Without a moment, that is a node's best incident, or else the overview of the round's start. */
   open(address: ParsedAddress): void {
     const position = this.#resolve(address)
     const isNamed = address.decision !== undefined || address.violation !== undefined
     this.#moveTo(position)
     if (address.isPlaying === true) this.togglePlayback()
+    this.#stopsAtMistake = address.isPlaying === true
     this.isLinkUnknown.value = isNamed && this.#findNamed(address) === undefined
   }
 
   /** Goes to a row, and to its node if it has one. A fault leads to a node that it affects. */
-  choose(row: Row): void {
+  choose(row: Row, showsCluster = this.position.listsCluster && !isDecision(row)): void {
     const { node } = this.position
     const affected = row.kind === 'fault' ? [...row.fault.nodes, ...row.fault.links.map(([, to]) => to)] : []
     const target = nodeOf(row) ?? (affected.includes(node) ? node : (affected[0] ?? node))
-    this.#moveTo({ atMs: cursorOf(row), node: target, row, step: null, isRevealed: false })
+    this.#moveTo({ atMs: cursorOf(row), node: target, row, showsCluster, step: null, isRevealed: false })
   }
 
-  /** Shows a node's screen at the same time, and its answers. Null shows the cluster's list instead. */
+  /** Goes to what has an id in the lanes. A decision opens both panes, and anything else leaves the view as it is. */
+  chooseInLanes(id: string): void {
+    const { node, listsCluster, showsCluster } = this.position
+    const row = this.lists.find(id, listsCluster ? undefined : node)
+    if (row === undefined) return
+    const isOfOtherNode = row.kind === 'incident' && row.outline.node !== node
+    batch(() => {
+      this.#update({ listsCluster: isOfOtherNode || (listsCluster && row.kind !== 'answer') })
+      this.choose(row, showsCluster && !isDecision(row))
+    })
+  }
+
+  /** Returns the best incident of the cluster's list, if it has any. */
+  bestIncident(): Row | undefined {
+    const row = this.#findBest(undefined, undefined)
+    return row?.kind === 'incident' ? row : undefined
+  }
+
+  /** Shows a node's screen at the same time, and its answers. Null shows the overview instead. */
   chooseNode(node: NodeId | null): void {
     const { row } = this.position
-    if (node === null) return this.#update({ listsCluster: true, row: (row && this.lists.find(row.id)) ?? null })
+    if (node === null) {
+      const sameRow = (row && this.lists.find(row.id)) ?? null
+      // The overview has no place for an answer that did no harm.
+      const isShown = sameRow?.kind !== 'answer' && sameRow?.kind !== 'stored'
+      return this.#update({ listsCluster: true, showsCluster: true, row: isShown ? sameRow : null, step: null })
+    }
     const owner = row && nodeOf(row)
     const isSameMoment = row !== null && (owner === null || owner === node)
     const sameRow = isSameMoment ? (this.lists.find(row.id, node) ?? row) : null
-    this.#update({ node, listsCluster: false, row: sameRow, step: null })
+    this.#update({ node, listsCluster: false, showsCluster: false, row: sameRow, step: null })
   }
 
   /** Returns the row after or before the position, if any. */
@@ -151,6 +184,7 @@ export class ReplayNavigator {
 
   /** Plays from the cursor, or pauses. */
   togglePlayback(): void {
+    this.#stopsAtMistake = false
     batch(() => {
       if (this.clock.playing.value) this.clock.pause(this.#now())
       else this.clock.play(this.#now())
@@ -158,11 +192,12 @@ export class ReplayNavigator {
     })
   }
 
-  /** Follows the clock while it plays, and stops at the next problem in the list, or at the end. */
+  /** Follows the clock while it plays, and stops at the end. */
   tick(): void {
     if (!this.clock.playing.value) return
     const [fromMs, atMs] = [this.position.atMs, this.#clockMs()]
-    const reached = this.rows.find(row => isProblem(row) && row.atMs > fromMs && row.atMs <= atMs)
+    const isReached = (row: Row): boolean => isProblem(row) && row.atMs > fromMs && row.atMs <= atMs
+    const reached = this.#stopsAtMistake ? this.rows.find(isReached) : undefined
     if (reached !== undefined) this.choose(reached)
     else if (atMs >= this.round.endMs) this.#moveTo({ atMs })
     else this.#update({ atMs })
@@ -209,18 +244,12 @@ export class ReplayNavigator {
 
   /** Returns the row that an address names. */
   #findNamed(address: ParsedAddress): Row | undefined {
-    const { evaluation, replayed } = this.round
     const { decision, violation, listsCluster } = address
-    if (violation === undefined)
-      return decision === undefined
-        ? undefined
-        : this.lists.find(decision, listsCluster ? undefined : this.#ownerOf(address))
-    const invariant = replayed.violations.find(({ n }) => n === violation)?.invariant
-    const id = evaluation?.incidents.idOfViolation(violation)
-    return this.lists.cluster.find(
-      row =>
-        row.kind === 'incident' && (id === undefined ? row.outline.violation?.invariant === invariant : row.id === id),
-    )
+    if (violation !== undefined) return this.lists.findViolation(violation)
+    const isCluster = listsCluster === true || address.showsCluster === true
+    return decision === undefined
+      ? undefined
+      : this.lists.find(decision, isCluster ? undefined : this.#ownerOf(address))
   }
 
   /** Returns the best incident of a node or of the cluster. Failing that, it is the list's first problem or row. */
@@ -243,13 +272,19 @@ export class ReplayNavigator {
     const named = this.#findNamed(address)
     const isOpenEnded = address.atMs === undefined && address.decision === undefined && address.violation === undefined
     const listed = owner ?? (isOpenEnded ? (this.lists.ownNode ?? undefined) : undefined)
-    const row = named ?? (address.atMs === undefined ? this.#findBest(listed, address.stint) : undefined) ?? null
+    // A story and a question to the room need an incident.
+    const needsRow =
+      listed !== undefined || !isOpenEnded || address.step !== undefined || address.projector !== undefined
+    const isBest = address.atMs === undefined && needsRow
+    const row = named ?? (isBest ? this.#findBest(listed, address.stint) : undefined) ?? null
+    const showsCluster = address.showsCluster === true || (listed === undefined && !(row !== null && isDecision(row)))
     const firstStudent = nodes.find((_, seat) => settings.playedBy[seat] === 'student')
     const isAnswer = row?.kind === 'answer' || row?.kind === 'stored'
     return {
       atMs: row === null ? clamp(address.atMs ?? 0, 0, this.round.endMs) : cursorOf(row),
       node: (row && nodeOf(row)) ?? listed ?? this.lists.ownNode ?? firstStudent ?? nodes[0] ?? '',
-      listsCluster: address.listsCluster === true || (listed === undefined && !isAnswer),
+      showsCluster,
+      listsCluster: showsCluster || address.listsCluster === true || (listed === undefined && !isAnswer),
       row,
       step: address.step === undefined ? null : Math.max(0, address.step - 1),
       showsDiagram: address.showsDiagram === true,

@@ -25,10 +25,11 @@ export interface ProjectedPosition {
   fragment: string
   isPlaying: boolean
   speed: number
+  isBlank: boolean
 }
 
 /** The presses that the projector view passes back, so that a clicker works in either window. */
-export type ProjectedPress = 'next' | 'back' | 'story'
+export type ProjectedPress = 'next' | 'back' | 'story' | 'blank'
 
 /** `senderId` tells the projecting tabs apart. */
 type SenderMessage = { senderId: number } & (
@@ -52,6 +53,8 @@ const ANSWER_TIMEOUT_MS = 700
 export class Projection {
   /** `asking`: no projector view has answered yet. `followed`: one has. `here`: this tab has the projector's layout. */
   readonly state = signal<'off' | 'asking' | 'followed' | 'here'>('off')
+  /** Whether the projector shows black in place of the replay. */
+  readonly isBlank = signal(false)
   onPress: ((press: ProjectedPress) => void) | null = null
   /** Called when a projector view has ended the projection, for example to follow another tab. */
   onDismissed: (() => void) | null = null
@@ -102,6 +105,7 @@ export class Projection {
     clearTimeout(this.#timer)
     this.#sent = null
     this.#cluster = null
+    this.isBlank.value = false
     this.state.value = 'off'
   }
 

@@ -1,24 +1,45 @@
+import { describeFact } from '#shared/describe/facts.ts'
 import { describeFaultEffect } from '#shared/describe/fault-effects.ts'
 import type { FaultEffectText } from '#shared/describe/fault-effects.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
+import type { Segment } from '#shared/review/lanes.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/replay'
-import { describeEffectOf } from '../cluster/fault-state.ts'
-import type { ObservedFault } from '../cluster/observed-faults.ts'
+import type { ListedFault } from '../cluster/listed-faults.ts'
 import type { ReplayRound } from './replay.ts'
 
 /**
- * Describes what a fault did. Of an earlier round it counts only messages: today's rules decide which requests count as
- * served, and who leads.
+ * Describes what a fault and its twins did. Of an earlier round it counts only messages: today's rules decide which
+ * requests count as served, and who leads.
  */
-export function describeReplayedFault(round: ReplayRound, fault: ObservedFault): FaultEffectText {
-  if (round.evaluation !== null) return describeEffectOf(round, fault)
+export function describeListedFault(
+  round: ReplayRound,
+  { fault, twins }: Pick<ListedFault, 'fault' | 'twins'>,
+): FaultEffectText {
+  const { faultEffects, exposed, evaluation } = round
+  const all = [fault, ...twins]
+  const total = (kind: 'dropped' | 'delayed' | 'duplicated'): number =>
+    sumBy(all, ({ fact }) => faultEffects.countsOf(fact)[kind])
   const counts = {
-    ...round.faultEffects.countsOf(fault.fact),
-    requests: { open: 0, answered: 0, served: 0 },
-    newLeaders: [],
+    ...faultEffects.countsOf(fault.fact),
+    dropped: total('dropped'),
+    delayed: total('delayed'),
+    duplicated: total('duplicated'),
+    ...(evaluation === null && { requests: { open: 0, answered: 0, served: 0 }, newLeaders: [] }),
   }
-  return describeFaultEffect(counts, { exposed: 0, actsOnNodes: fault.nodes.length > 0 })
+  // One harm may count for several twins.
+  const exposedCount = Math.max(...all.map(({ fact }) => exposed[fact] ?? 0))
+  return describeFaultEffect(counts, { exposed: exposedCount, actsOnNodes: fault.nodes.length > 0 })
+}
+
+/** Says what a node had just received or done when a segment of its lane began. It claims no cause. */
+export function describeChange({ mission, evaluation }: ReplayRound, { node, firstFact: fact }: Segment): string {
+  if (fact === null) return texts.change.start
+  const event = describeFact(fact, mission)
+  const arrival = evaluation?.trace.messageOf(fact)?.endings.findLast(end => end.node === node && end.n < fact.n)
+  if (fact.kind !== 'acted' || arrival === undefined) return texts.change.event({ event })
+  return texts.change.answered({ event, atMs: arrival.atMs, arrival: describeFact(arrival, mission) })
 }
 
 /** Describes, for the top bar, whether the replay matches the recorded digest. */

@@ -3,27 +3,20 @@ import { FaultEffects } from '#shared/analysis/fault-effects.ts'
 import type { ExposedCounts } from '#shared/analysis/fault-effects.ts'
 import { testBlameInSteps } from '#shared/analysis/incidents/blame-test.ts'
 import { isHarmful } from '#shared/analysis/incidents/ranking.ts'
-import { computeResultInSteps } from '#shared/analysis/round-result.ts'
+import { watchResult } from '#shared/analysis/round-result.ts'
 import type { ResultWatcher } from '#shared/analysis/round-result.ts'
-import { incidentTitle } from '#shared/describe/incident.ts'
-import { harmOf } from '#shared/sim/model/incident.ts'
+import { watchReplayInSteps } from '#shared/analysis/watch-replay.ts'
+import { LaneRecorder } from '#shared/review/lanes.ts'
+import type { NodeLane } from '#shared/review/lanes.ts'
 import { RoundMoments } from '#shared/review/moments/moments.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { createClusterObserver } from '../cluster/observer.ts'
 import type { ClusterObserver } from '../cluster/observer.ts'
-
-/** A wrong decision. `fact` is the move, or the event to which the node did not respond. */
-interface MistakeMark {
-  fact: FactNo
-  node: NodeId
-  atMs: SimMs
-  title: string
-}
 
 /** A replayed round that can be inspected at any time. */
 export interface ReplayRound {
@@ -31,12 +24,11 @@ export interface ReplayRound {
   mission: Mission
   observer: ClusterObserver
   cursor: ReplayCursor
-  /** In time order. */
-  mistakes: readonly MistakeMark[]
-  /** These three are null for an earlier round, which has only its facts. */
+  /** These four are null for an earlier round, which has only its facts. */
   result: RoundResult | null
   evaluation: ResultWatcher | null
   moments: RoundMoments | null
+  lanes: readonly NodeLane[] | null
   faultEffects: FaultEffects
   /** Empty for an earlier round. */
   exposed: ExposedCounts
@@ -45,6 +37,18 @@ export interface ReplayRound {
 
 /** Facts processed between two yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
+
+/** Computes a round's result and reads its lanes, in one pass. */
+const evaluateInSteps = ({ recording, mission, endMs }: ReplayResult) =>
+  watchReplayInSteps(recording, mission, endMs, getSim => {
+    const results = watchResult(mission, recording.header, getSim, { retainsCards: true })
+    const recorder = new LaneRecorder(mission, getSim)
+    function onFact(fact: Fact): void {
+      results.onFact(fact)
+      recorder.onFact(fact)
+    }
+    return { results, recorder, onFact, onInstantEnd: () => recorder.onInstantEnd() }
+  })
 
 /** Builds a round from a replayed recording, yielding after every slice of facts. */
 export function* buildReplayRound(replayed: ReplayResult): Generator<void, ReplayRound, void> {
@@ -58,8 +62,8 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     for (const fact of facts) faultEffects.onFact(fact)
     yield
   }
-  const results =
-    replayed.version === 'other' ? null : yield* computeResultInSteps(replayed.recording, mission, replayed.endMs)
+  const watcher = replayed.version === 'other' ? null : yield* evaluateInSteps(replayed)
+  const results = watcher?.results ?? null
   if (results !== null) yield* testBlameInSteps({ ...replayed, results })
   const exposed =
     results === null ? {} : yield* results.incidents.countExposedInSteps(outline => isHarmful(mission, outline))
@@ -74,21 +78,8 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     moments: results && new RoundMoments(replayed, results),
     cursor: createReplayCursor(replayed),
     endMs: replayed.endMs,
-    mistakes: results === null ? [] : listMistakes(results, mission),
+    lanes: watcher?.recorder.lanes() ?? null,
   }
-}
-
-/** Returns the decisions of all incidents, except for harmless slowness. */
-function listMistakes({ incidents }: ResultWatcher, mission: Mission): MistakeMark[] {
-  const presses = new Set(incidents.wrongPresses().map(({ fact }) => fact))
-  return incidents
-    .outlines()
-    .flatMap(outline => {
-      const { node, decision } = outline
-      if (node === null || (harmOf(outline) === null && !presses.has(decision.n))) return []
-      return { fact: decision.n, node, atMs: decision.atMs, title: incidentTitle(outline, mission) }
-    })
-    .toSorted((a, b) => a.fact - b.fact)
 }
 
 /** Returns the index of the last fact at or before `ms`, or -1, by binary search. */

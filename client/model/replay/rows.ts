@@ -5,15 +5,18 @@ import { incidentIdOf } from '#shared/analysis/incidents/listing.ts'
 import { isHarmful } from '#shared/analysis/incidents/ranking.ts'
 import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
 import type { StoredAnswer, StoredAnswers } from '#shared/analysis/stored-answers.ts'
-import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
+import type { Segment } from '#shared/review/lanes.ts'
 import type { Story } from '#shared/review/story/story.ts'
+import type { FactOf } from '#shared/sim/model/facts.ts'
 import { isAnsweredLate } from '#shared/sim/model/incident.ts'
 import type { IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { StudentScore } from '#shared/sim/model/results.ts'
-import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
 import type { RecordingInfo, SeatInfo } from '#shared/wire/recording-info.ts'
-import type { ObservedFault } from '../cluster/observed-faults.ts'
+import { faultId, listFaults } from '../cluster/listed-faults.ts'
+import type { ListedFault } from '../cluster/listed-faults.ts'
+import { segmentId } from '../lanes/overview.ts'
 import { bookmarksOf, recordedQuestions } from './notes.ts'
 import type { RecordedQuestion } from './notes.ts'
 import { playersOf } from './players.ts'
@@ -27,10 +30,14 @@ const FAULT_END_MARGIN_MS = 1_000
 
 /** A row of a list. `id` names it in an address. */
 export type Row = { id: string; atMs: SimMs } & (
-  | { kind: 'fault'; fault: ObservedFault; endMs: SimMs }
+  | ({ kind: 'fault'; endMs: SimMs } & ListedFault)
+  /** The beginning of a segment of a node's lane. Only those that change who leads are listed. */
+  | { kind: 'state'; segment: Segment; leadership: 'gained' | 'lost' | null }
   | { kind: 'period'; period: Period; endMs: SimMs }
   /** A mistake with its harm, or violations that were traced to no node. */
   | { kind: 'incident'; outline: IncidentOutline }
+  /** A violation whose cause the reader may not see, because it is a classmate's answer. */
+  | { kind: 'violation'; violation: FactOf<'violated'> }
   | { kind: 'question'; question: RecordedQuestion }
   | { kind: 'bookmark'; text: string }
   | { kind: 'answer'; decision: NodeDecision; isHarmful: boolean }
@@ -57,9 +64,6 @@ export interface AnswerList {
   unscored: readonly Row[]
 }
 
-/** Returns whether a replay lists a fault. */
-export const isListedFault = (fault: { id: string; type: string }): boolean => !isPlannedAdversary(fault)
-
 const byTime = (a: Row, b: Row): number => a.atMs - b.atMs
 
 /** Returns the time to which choosing a row moves the cursor. */
@@ -71,15 +75,33 @@ export function nodeOf(row: Row): NodeId | null {
   if (row.kind === 'incident') return row.outline.node
   if (row.kind === 'stored') return row.node
   if (row.kind === 'period') return row.period.node
+  if (row.kind === 'state') return row.segment.node
   return row.kind === 'answer' ? row.decision.node : null
 }
 
-/** Returns whether a row is a wrong answer or a harm. Playback stops there. */
+/** Returns whether a row is a wrong answer or a harm. */
 export function isProblem(row: Row): boolean {
   if (row.kind === 'stored') return row.answer.mistake !== undefined
   if (row.kind !== 'answer') return row.kind === 'incident'
   return row.isHarmful || (row.decision.mistake !== null && row.decision.kind !== 'late')
 }
+
+/** Returns whether a row is about a node's decision, which takes both panes to show. */
+export const isDecision = (row: Row): boolean =>
+  row.kind === 'answer' || row.kind === 'stored' || (row.kind === 'incident' && row.outline.node !== null)
+
+/** Returns a row for each segment of each lane. A leader that leads on in another term gains the leadership again. */
+const listStates = ({ lanes }: ReplayRound): Extract<Row, { kind: 'state' }>[] =>
+  (lanes ?? []).flatMap(lane =>
+    lane.map((segment, index) => {
+      const { state } = segment
+      const before = lane[index - 1]?.state
+      const isGained = state?.isLeader === true && (before?.isLeader !== true || before.label !== state.label)
+      const isLost = state?.isLeader !== true && before?.isLeader === true
+      const leadership = index === 0 ? null : isGained ? 'gained' : isLost ? 'lost' : null
+      return { kind: 'state', id: segmentId(segment), atMs: segment.fromMs, segment, leadership }
+    }),
+  )
 
 const incidentRow = (outline: IncidentOutline): Row => ({
   kind: 'incident',
@@ -106,7 +128,7 @@ export const storedRowsOf = (node: NodeId, { kinds, list }: StoredAnswers): Extr
 
 /** The lists of one round, for one reader. */
 export class ReplayLists {
-  /** Faults, harmful mistakes, violations without a culprit, questions and bookmarks, in time order. */
+  /** Faults, changes of leader, harmful mistakes, other violations, questions and bookmarks, in time order. */
   readonly cluster: readonly Row[]
   /** The number of wrong presses that the cluster's list leaves out, because no harm was traced to them. */
   readonly otherMistakeCount: number
@@ -115,6 +137,9 @@ export class ReplayLists {
 
   readonly #round: ReplayRound
   readonly #info: RecordingInfo | null
+  readonly #states: ReadonlyMap<string, Extract<Row, { kind: 'state' }>>
+  /** The rows of all harmful mistakes, also of those that the reader's list leaves out. */
+  readonly #incidents: readonly Row[]
   readonly #players = new Map<NodeId, Player[]>()
   readonly #answers = new Map<NodeId, AnswerList | null>()
   readonly #periods = new Map<NodeId, Extract<Row, { kind: 'period' }>[]>()
@@ -135,12 +160,22 @@ export class ReplayLists {
       ? [discussed, ...listed.filter(({ id }) => id !== String(discussed.violation?.n))]
       : listed
     this.otherMistakeCount = otherCount
+    this.#incidents = incidents.map(incidentRow).toSorted((a, b) => factOf(a) - factOf(b))
+    this.#states = new Map(listStates(round).map(row => [row.id, row]))
+    // A student knows who played each node. Of a classmate's mistake they get only the harm, unless the class saw it.
+    const forReader = (row: Row): Row | Row[] => {
+      if (row.kind !== 'incident' || info?.viewer !== 'student' || row.id === discussed?.id) return row
+      const { violation } = row.outline
+      if (!this.#isPrivate(row.outline)) return row
+      return violation === null ? [] : { kind: 'violation', id: `harm-${row.id}`, atMs: violation.atMs, violation }
+    }
     this.cluster = [
-      ...round.observer.faults.filter(isListedFault).map((fault): Row => {
-        const endMs = fault.endedMs ?? round.endMs
-        return { kind: 'fault', id: `fault-${fault.fact}`, atMs: fault.startedMs, fault, endMs }
+      ...listFaults(round.observer.faults, recording.header.nodes).map((listed): Row => {
+        const { startedMs, endedMs } = listed.fault
+        return { ...listed, kind: 'fault', atMs: startedMs, endMs: endedMs ?? round.endMs }
       }),
-      ...incidents.map(incidentRow).toSorted((a, b) => factOf(a) - factOf(b)),
+      ...this.#incidents.flatMap(forReader),
+      ...[...this.#states.values()].filter(({ leadership }) => leadership !== null),
       ...recordedQuestions(recording).map((question): Row => ({
         kind: 'question',
         id: `question-${question.n}`,
@@ -158,6 +193,29 @@ export class ReplayLists {
 
   playersOf(node: NodeId): readonly Player[] {
     return getOrInsert(this.#players, node, () => playersOf(this.#round, this.#info, node))
+  }
+
+  /** Returns the rows at which a node became the leader or stopped leading. */
+  leaderChangesOf(node: NodeId): Row[] {
+    return this.cluster.filter(row => row.kind === 'state' && row.segment.node === node)
+  }
+
+  /** Returns the cluster's harmful mistakes and, unless `isOnlyHarmful`, the wrong answers that the reader may see. */
+  mistakes(isOnlyHarmful: boolean): Row[] {
+    const harmful = this.cluster.filter(isDecision)
+    if (isOnlyHarmful) return harmful
+    const ids = new Set(harmful.map(({ id }) => id))
+    const answers = this.#round.replayed.recording.header.nodes.flatMap(node => this.answersOf(node)?.scored ?? [])
+    return [...harmful, ...answers.filter(row => isProblem(row) && !ids.has(row.id))]
+  }
+
+  /** Returns the row of the cluster's list that accounts for a violation. */
+  findViolation(n: FactNo): Row | undefined {
+    const { evaluation, replayed } = this.#round
+    const id = evaluation?.incidents.idOfViolation(n)
+    if (id !== undefined) return this.cluster.find(row => row.id === id || row.id === `harm-${id}`)
+    const { invariant } = replayed.violations.find(violation => violation.n === n) ?? {}
+    return this.cluster.find(row => row.kind === 'incident' && row.outline.violation?.invariant === invariant)
   }
 
   /** Returns the answers of a node, or null if it had no student whose answers the reader may see. */
@@ -218,6 +276,8 @@ export class ReplayLists {
    * answers to search first, because a harmful mistake is in two lists.
    */
   find(id: string, node?: NodeId): Row | undefined {
+    const state = this.#states.get(id)
+    if (state !== undefined) return state
     const { evaluation, replayed } = this.#round
     const answersOf = (other: NodeId): Row[] => {
       const { scored, unscored = [] } = this.answersOf(other) ?? {}
@@ -226,12 +286,16 @@ export class ReplayLists {
     const listed = [
       ...(node === undefined ? [] : answersOf(node)),
       ...this.cluster,
+      ...this.#incidents,
       ...replayed.recording.header.nodes.flatMap(answersOf),
-    ].find(row => row.id === id)
+    ].find(row => row.id === id || (row.kind === 'fault' && row.twins.some(twin => faultId(twin) === id)))
     const outline = evaluation?.incidents.outlines().find(other => other.id === id)
     if (listed !== undefined || outline === undefined) return listed
-    const isPrivate = this.playersOf(outline.node ?? '').some(player => !player.isDisclosed && hasDecision(player, id))
-    return isPrivate ? undefined : incidentRow(outline)
+    return this.#isPrivate(outline) ? undefined : incidentRow(outline)
+  }
+
+  #isPrivate({ id, node }: IncidentOutline): boolean {
+    return node !== null && this.playersOf(node).some(player => !player.isDisclosed && hasDecision(player, id))
   }
 
   #disclosedDecisionsOf(node: NodeId): NodeDecision[] {
@@ -257,7 +321,7 @@ export class ReplayLists {
       return { scores, scored: answers === undefined ? null : storedRowsOf(node, answers), unscored: [] }
     }
     const decisions = this.#disclosedDecisionsOf(node)
-    const harmful = new Set(this.cluster.map(({ id }) => id))
+    const harmful = new Set(this.#incidents.map(({ id }) => id))
     const toRow = (decision: NodeDecision): Row => {
       const id = incidentIdOf(decision)
       return { kind: 'answer', id, atMs: decision.atMs, decision, isHarmful: harmful.has(id) }

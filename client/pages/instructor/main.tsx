@@ -1,5 +1,4 @@
 import '../../style/index.css'
-import '../../style/timeline.css'
 import './instructor.css'
 import '../../style/fault-fields.css'
 import './round/index.css'

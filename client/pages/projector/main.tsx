@@ -24,7 +24,7 @@ function ClassProjector({ code, link }: { code: string; link: ProjectorConnectio
       <ReplayOrClass follower={follower} link={link}>
         <ProjectorPage link={link} cluster={follower.cluster} />
       </ReplayOrClass>
-      <ProjectorKeys code={code} follower={follower} />
+      <ProjectorKeys code={code} follower={follower} link={link} />
       <aside class="projector-sign-out">
         <SignOutButton kind="button button-plain" />
       </aside>

@@ -20,12 +20,12 @@ import { texts as all } from '#text/replay'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { InstructorText } from '../../components/slides/instructor-text.tsx'
 import { TallyChart } from '../../components/tally.tsx'
+import { isListedFault } from '../../model/cluster/listed-faults.ts'
 import type { ShownMoment } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import type { RecordedQuestion } from '../../model/replay/notes.ts'
 import { hadStudent } from '../../model/replay/players.ts'
-import { describeReplayedFault } from '../../model/replay/replay-text.ts'
-import { isListedFault } from '../../model/replay/rows.ts'
+import { describeListedFault } from '../../model/replay/replay-text.ts'
 
 const texts = all.account
 
@@ -145,12 +145,12 @@ function IsolationNote({ navigator: { round, position, lists } }: { navigator: R
 /** Explains a moment in a few sentences. */
 export function MomentAccount({ navigator, moment }: { navigator: ReplayNavigator; moment: ShownMoment }) {
   const { mission } = navigator.round
-  const { row } = navigator.position
+  const { row, showsCluster } = navigator.position
   const { decision, incident } = moment
   const advice = decision && describeAdvice(mission, decision)
   const isScored = decision !== null && hadStudent(navigator.round, decision.source.node)
   const scoring = isScored ? describeScoring(decision, incident) : null
-  const effect = row?.kind === 'fault' ? describeReplayedFault(navigator.round, row.fault) : null
+  const effect = row?.kind === 'fault' && !showsCluster ? describeListedFault(navigator.round, row) : null
   return (
     <div class="replay-account">
       {effect !== null && (
@@ -171,7 +171,7 @@ export function MomentAccount({ navigator, moment }: { navigator: ReplayNavigato
         </p>
       )}
       {row?.kind === 'question' && <Tally {...row.question} />}
-      {decision === null && incident === null && row?.kind !== 'question' && (
+      {!showsCluster && decision === null && incident === null && row?.kind !== 'question' && (
         <>
           <IsolationNote navigator={navigator} />
           <OtherFaults navigator={navigator} headline={moment.headline} />

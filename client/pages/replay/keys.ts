@@ -8,6 +8,7 @@ const KEYS = {
   back: ['ArrowLeft', 'PageUp'],
   play: [' '],
   story: ['s'],
+  blank: ['b', '.'],
   close: ['Escape'],
 } satisfies Record<string, string[]>
 

@@ -3,7 +3,6 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
-import type { FaultEffectText } from '#shared/describe/fault-effects.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { formatCalculation, formatScoredMoves } from '#shared/describe/results.ts'
 import { isolateDirection } from '#shared/i18n/direction.ts'
@@ -18,15 +17,13 @@ import { texts as scoreTexts } from '#text/student-score'
 import { LinkButton, SegmentedControl } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { ViolationGlyph } from '../../components/stage/glyphs.tsx'
-import { toStageFault } from '../../model/cluster/stage-fault.ts'
+import { isListedFault } from '../../model/cluster/listed-faults.ts'
 import { readKey } from '../../model/read-key.ts'
 import { titleOf } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import type { Period } from '../../model/replay/periods.ts'
 import type { Player } from '../../model/replay/players.ts'
-import { describeReplayedFault } from '../../model/replay/replay-text.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
-import { isListedFault } from '../../model/replay/rows.ts'
 import type { PlayerScore, Row } from '../../model/replay/rows.ts'
 import { nameStoredMistake } from './account.tsx'
 import './moment-list.css'
@@ -35,12 +32,10 @@ const texts = all.list
 
 /** How a row reads. `tone` decides its icon, and `verdict` stands at its right end. */
 export interface RowText {
-  tone: 'fault' | 'bot' | 'harm' | 'wrong' | 'right' | 'neutral' | 'question' | 'bookmark'
+  tone: 'fault' | 'bot' | 'harm' | 'wrong' | 'right' | 'neutral' | 'question' | 'bookmark' | 'leader'
   title: string
   note?: string | null
   verdict?: string | undefined
-  /** What a fault did. */
-  effect?: FaultEffectText
 }
 
 const ICONS = {
@@ -52,6 +47,7 @@ const ICONS = {
   neutral: null,
   question: <Icon name="help" sizePx={16} />,
   bookmark: <Icon name="flag" sizePx={16} />,
+  leader: <Icon name="flag" sizePx={16} />,
 } satisfies Record<RowText['tone'], ComponentChildren>
 
 const PERIOD_TONES = {
@@ -105,15 +101,22 @@ export function describeStored(missionId: string, { answer }: Extract<Row, { kin
 
 /** Returns the words of a row. */
 export function describeRow(navigator: ReplayNavigator, row: Row): RowText {
-  const { mission, replayed } = navigator.round
+  const { mission } = navigator.round
   switch (row.kind) {
     case 'fault':
       return {
         tone: 'fault',
-        title: toStageFault(row.fault, replayed.recording.header.nodes).label,
+        title: row.label,
         note: row.fault.endedMs === null ? texts.untilEnd : texts.until(row),
-        effect: describeReplayedFault(navigator.round, row.fault),
       }
+    case 'state': {
+      const { node, state } = row.segment
+      return row.leadership === 'gained'
+        ? { tone: 'leader', title: texts.leads({ node, label: state?.label ?? '', hasLabel: Boolean(state?.label) }) }
+        : { tone: 'neutral', title: texts.stopsLeading({ node }) }
+    }
+    case 'violation':
+      return { tone: 'harm', title: texts.violated({ name: invariantName(mission, row.violation.invariant), more: 0 }) }
     case 'period':
       return {
         tone: PERIOD_TONES[row.period.reason],
@@ -137,17 +140,12 @@ export function describeRow(navigator: ReplayNavigator, row: Row): RowText {
 }
 
 /** The contents of a row. */
-export function RowContent({ atMs, text: { tone, title, note, verdict, effect } }: { atMs: number; text: RowText }) {
+export function RowContent({ atMs, text: { tone, title, note, verdict } }: { atMs: number; text: RowText }) {
   return (
     <>
       <time class="mono">{formatClock(atMs, 'm:ss')}</time> <span class="replay-row-icon">{ICONS[tone]}</span>{' '}
       <span class="replay-row-words">
-        <b>{title}</b> {note && <small>{note}</small>}{' '}
-        {effect && (
-          <small>
-            {effect.counts} {effect.harm !== null && <strong>{effect.harm}</strong>}
-          </small>
-        )}
+        <b>{title}</b> {note && <small>{note}</small>}
       </span>{' '}
       {verdict !== undefined && <span class="replay-row-verdict">{verdict}</span>}
       {(tone === 'right' || (tone === 'harm' && verdict !== undefined)) && (
@@ -210,10 +208,17 @@ function scrollIntoList(list: HTMLElement, item: HTMLElement): void {
   if (!isVisible) list.scrollTop = item.offsetTop - list.clientHeight / 3
 }
 
+interface RowsProps {
+  navigator: ReplayNavigator
+  onChosen: () => void
+  /** Notes that scroll with the rows, below the last. */
+  children: ComponentChildren
+}
+
 /** The rows, as one tab stop in which Up and Down choose. A line marks the cursor while no row is chosen. */
-function Rows({ navigator, onChosen }: { navigator: ReplayNavigator; onChosen: () => void }) {
+function Rows({ navigator, onChosen, children }: RowsProps) {
   const { rows, position } = navigator
-  const list = useRef<HTMLOListElement>(null)
+  const list = useRef<HTMLDivElement>(null)
   const chosen = rows.find(({ id }) => id === position.row?.id)
   const upcoming = chosen === undefined ? rows.find(({ atMs }) => atMs > position.atMs) : undefined
   const tabStop = chosen ?? upcoming ?? rows.at(-1)
@@ -229,32 +234,35 @@ function Rows({ navigator, onChosen }: { navigator: ReplayNavigator; onChosen: (
     event.preventDefault()
     navigator.chooseAdjacent(key === 'ArrowDown' ? 1 : -1)
   }
-  if (rows.length === 0) return <p class="replay-rows replay-list-note">{texts.empty}</p>
   return (
-    <ol class="replay-rows" ref={list} onKeyDown={onKeyDown}>
-      {rows.map(row => {
-        const text = describeRow(navigator, row)
-        const choose = (): void => {
-          navigator.choose(row)
-          onChosen()
-        }
-        return (
-          <li key={row.id} class={row === upcoming ? 'is-upcoming' : undefined}>
-            <button
-              type="button"
-              class="replay-row"
-              data-row={row.id}
-              data-tone={text.tone}
-              aria-current={row === chosen || undefined}
-              tabIndex={row === tabStop ? 0 : -1}
-              onClick={choose}
-            >
-              <RowContent atMs={row.atMs} text={text} />
-            </button>
-          </li>
-        )
-      })}
-    </ol>
+    <div class="replay-scroller" ref={list}>
+      {rows.length === 0 && <p class="replay-list-note">{texts.empty}</p>}
+      <ol class="replay-rows" onKeyDown={onKeyDown}>
+        {rows.map(row => {
+          const text = describeRow(navigator, row)
+          const choose = (): void => {
+            navigator.choose(row)
+            onChosen()
+          }
+          return (
+            <li key={row.id} class={row === upcoming ? 'is-upcoming' : undefined}>
+              <button
+                type="button"
+                class="replay-row"
+                data-row={row.id}
+                data-tone={text.tone}
+                aria-current={row === chosen || undefined}
+                tabIndex={row === tabStop ? 0 : -1}
+                onClick={choose}
+              >
+                <RowContent atMs={row.atMs} text={text} />
+              </button>
+            </li>
+          )
+        })}
+      </ol>
+      {children}
+    </div>
   )
 }
 
@@ -295,15 +303,16 @@ export function MomentList({ navigator, info, onChosen, onOpen }: MomentListProp
         <ScoreLine {...score} onOpen={onOpen} />
       ))}
       {missing !== null && <p class="replay-list-note">{missing}</p>}
-      <Rows navigator={navigator} onChosen={onChosen} />
-      {listsCluster && lists.otherMistakeCount > 0 && (
-        <p class="replay-list-note">
-          {texts.otherMistakes({ count: lists.otherMistakeCount })} {showsAllScores(info) && texts.chooseNode}
-        </p>
-      )}
-      {listsCluster && !navigator.round.observer.faults.every(isListedFault) && (
-        <p class="replay-list-note">{texts.adversary}</p>
-      )}
+      <Rows navigator={navigator} onChosen={onChosen}>
+        {listsCluster && lists.otherMistakeCount > 0 && (
+          <p class="replay-list-note">
+            {texts.otherMistakes({ count: lists.otherMistakeCount })} {showsAllScores(info) && texts.chooseNode}
+          </p>
+        )}
+        {listsCluster && !navigator.round.observer.faults.every(isListedFault) && (
+          <p class="replay-list-note">{texts.adversary}</p>
+        )}
+      </Rows>
       {answers !== null && answers.unscored.length > 0 && (
         <p class="replay-list-note">
           <LinkButton onClick={() => (listsUnscored.value = !listsUnscored.value)}>

@@ -1,4 +1,4 @@
-// One moment of a replay, on the page and on the projector: what the node saw, beside what was true.
+// One moment of a replay, on the page and on the projector: the whole cluster, or what a node saw beside what was true.
 
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
@@ -15,10 +15,11 @@ import { CardText, PastOptions } from '../../components/moment/past-card.tsx'
 import { runWhenIdle } from '../../components/run-when-idle.ts'
 import { ReplicaTable } from '../../components/stage/replica-table.tsx'
 import { Stage } from '../../components/stage/stage.tsx'
+import { isListedFault } from '../../model/cluster/listed-faults.ts'
 import { badgesOfSubject } from '../../model/cluster/subject-badges.ts'
 import type { ShownMoment } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
-import { isListedFault } from '../../model/replay/rows.ts'
+import { nodeOf } from '../../model/replay/rows.ts'
 import type { StageScene } from '../../phaser/scene.ts'
 import { MomentAccount } from './account.tsx'
 import { DiagramView } from './diagram-view.tsx'
@@ -105,7 +106,7 @@ export function ClusterStage({
     const { badges, selves, students } = round.cursor.at(atMs)
     const disks = selves.map(({ disk }) => disk)
     const truth = round.observer.sceneAt(atMs, badgesOfSubject(round.mission, badges, disks, moment.subject), {
-      selected: position.node,
+      selected: position.showsCluster ? position.row && nodeOf(position.row) : position.node,
       isPaused: !clock.playing.peek(),
       students: seat => isProjected || students[seat] === true,
     })
@@ -130,7 +131,8 @@ export function TruthPane(props: MomentViewProps) {
   const { navigator, moment, ownNode, isCovered = false, showsText = false } = props
   const { round, position, clock } = navigator
   const viewer = viewerOf(props)
-  const explained: DecisionMoment | null = position.showsDiagram || isCovered ? null : moment.decision
+  const explained: DecisionMoment | null =
+    position.showsDiagram || position.showsCluster || isCovered ? null : moment.decision
   const truth = useMemo(
     () => explained && explainDecision(round.mission, explained.decision, viewer).truth,
     [explained, viewer.isOwn],
@@ -173,15 +175,16 @@ export function TruthPane(props: MomentViewProps) {
   )
 }
 
-/** Shows both panes of a moment side by side. A failure in one leaves the other. */
+/**
+ * Shows both panes of a moment side by side, and a failure in one leaves the other. The overview is the pane of the
+ * truth alone, so that its stage stays mounted.
+ */
 export function MomentView(props: MomentViewProps) {
-  const { row, node, showsDiagram } = props.navigator.position
+  const { row, node, showsDiagram, showsCluster } = props.navigator.position
   const resetKey = [row?.id, node, showsDiagram].join()
   return (
-    <div class="replay-panes" data-moment={row?.id}>
-      <ErrorBoundary resetKey={resetKey}>
-        <SeenPane {...props} />
-      </ErrorBoundary>
+    <div class={showsCluster ? 'replay-panes replay-overview' : 'replay-panes'} data-moment={row?.id}>
+      <ErrorBoundary resetKey={resetKey}>{!showsCluster && <SeenPane {...props} />}</ErrorBoundary>
       <ErrorBoundary resetKey={resetKey}>
         <TruthPane {...props} />
       </ErrorBoundary>

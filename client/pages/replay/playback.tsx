@@ -1,25 +1,17 @@
-// The controls that move through a replay: playback, the timeline, and the buttons and keys that go to the next moment.
+// The controls that move through a replay: playback, and the buttons and keys that go to the next moment.
 
-import { useEffect, useMemo } from 'preact/hooks'
+import { useEffect } from 'preact/hooks'
 import type { Story } from '#shared/review/story/story.ts'
 import { texts as all } from '#text/replay'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
-import { Timeline } from '../../components/timeline/timeline.tsx'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import { PLAYBACK_SPEEDS } from '../../model/replay/playback-clock.ts'
-import { isProblem } from '../../model/replay/rows.ts'
-import type { Row } from '../../model/replay/rows.ts'
-import { timelineTicks } from '../../model/timeline-layout.ts'
-import { describeRow } from './moment-list.tsx'
-import '../../style/timeline.css'
 
 const texts = all.playback
 
 /** How often the boards and the list follow the clock. The stage follows it on every frame. */
 const TICK_MS = 100
-/** Most rows of faults above the timeline. Further ones overlap. */
-const BAND_ROWS_MAX = 3
 
 /** Minutes and seconds. A number pad has no colon. */
 const TIME_PATTERN = String.raw`(\d{0,3}?)[:.,]?([0-5]\d)`
@@ -122,44 +114,5 @@ export function PlayButtons({ navigator }: { navigator: ReplayNavigator }) {
       </Button>
       <GoToTime navigator={navigator} />
     </div>
-  )
-}
-
-/** The whole round. Its marks are the faults, and the problems of the current list. */
-export function RoundTimeline({ navigator }: { navigator: ReplayNavigator }) {
-  const { round, lists, position } = navigator
-  const marks = useMemo(() => {
-    const marksOf = (rows: readonly Row[], tone: string) =>
-      rows.flatMap(row => {
-        const text = describeRow(navigator, row)
-        return text.tone === tone ? { atMs: row.atMs, label: texts.mark({ atMs: row.atMs, title: text.title }) } : []
-      })
-    const problems = navigator.rows.filter(isProblem)
-    const bands = lists.cluster.flatMap(row =>
-      row.kind === 'fault'
-        ? {
-            key: row.id,
-            label: describeRow(navigator, row).title,
-            fromMs: row.atMs,
-            toMs: row.endMs,
-          }
-        : [],
-    )
-    return {
-      bands,
-      violations: marksOf(problems, 'harm'),
-      mistakes: marksOf(problems, 'wrong'),
-      ticks: timelineTicks(round.endMs),
-    }
-  }, [navigator, position.listsCluster, position.node])
-  return (
-    <Timeline
-      label={texts.timeline}
-      durationMs={round.endMs}
-      rowsMax={BAND_ROWS_MAX}
-      cursorMs={position.atMs}
-      onSeek={atMs => navigator.seek(atMs)}
-      {...marks}
-    />
   )
 }

@@ -1,5 +1,5 @@
-// A replay in the projector's layout. It shows one moment, and nothing by which the class could identify a student: no
-// name, cluster, score, list or timeline.
+// A replay in the projector's layout. It shows the overview or one moment, and nothing by which the class could
+// identify a student: no name, cluster, score or list.
 
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
@@ -17,6 +17,7 @@ import { ReplayLists } from '../../model/replay/rows.ts'
 import { loadRecordingText } from './load.ts'
 import { MomentView } from './moment-view.tsx'
 import { usePlayback } from './playback.tsx'
+import { RoundLanes } from './round-lanes.tsx'
 import { StoryView, useStory } from './story.tsx'
 import type { StoryState } from './story.tsx'
 
@@ -27,32 +28,41 @@ const texts = all.projector
 
 /** Returns the moment at a navigator's position, and plays it. */
 export function useMoment(navigator: ReplayNavigator): ShownMoment {
-  const { row, node, atMs } = navigator.position
+  const { row, node, atMs, showsCluster } = navigator.position
   usePlayback(navigator)
-  return useMemo(() => momentAt(navigator, { row, node, atMs }), [navigator, row, node, atMs])
+  return useMemo(
+    () => momentAt(navigator, { row, node, atMs, showsCluster }),
+    [navigator, row, node, atMs, showsCluster],
+  )
 }
+
+/** Returns whether a projector covers the answer of the current moment. */
+export const isAnswerCovered = ({ position }: ReplayNavigator, moment: ShownMoment): boolean =>
+  isQuestionForClass(moment) && !position.isRevealed && !position.showsCluster
 
 interface ProjectorLayoutProps {
   navigator: ReplayNavigator
   moment: ShownMoment
   story: StoryState
+  isBlank: boolean
   /** The controls of the header and those below, if this tab follows no other. */
   tools?: ComponentChildren
   children?: ComponentChildren
 }
 
 /** Lays a moment or its story out for a projector. A mistake's answer is covered until it is revealed. */
-export function ProjectorLayout({ navigator, moment, story, tools, children }: ProjectorLayoutProps) {
-  const { atMs, node, step, isRevealed } = navigator.position
-  const isCovered = isQuestionForClass(moment) && !isRevealed && step === null
+export function ProjectorLayout({ navigator, moment, story, isBlank, tools, children }: ProjectorLayoutProps) {
+  const { atMs, node, step, showsCluster } = navigator.position
+  const isCovered = isAnswerCovered(navigator, moment) && step === null
   const headline = step === null ? moment.headline : (story.story?.title ?? moment.headline)
   return (
-    <main class="replay-projected" data-theme="light">
+    <main class="replay-projected" data-theme="light" data-blank={isBlank || undefined}>
       <div>
         <header>
           <Logo sizePx={42} />
           <h1>
             <time class="mono">{formatClock(atMs, 'm:ss')}</time> {isCovered ? texts.question({ node }) : headline}
+            {step === null && moment.detail && <small> {moment.detail}</small>}
           </h1>
           <p>{topicHeading(navigator.round.mission.id).name}</p>
           {tools}
@@ -61,6 +71,9 @@ export function ProjectorLayout({ navigator, moment, story, tools, children }: P
           <MomentView navigator={navigator} moment={moment} ownNode={null} isProjected isCovered={isCovered} />
         ) : (
           <StoryView state={story} step={step} ownNode={null} />
+        )}
+        {step === null && showsCluster && (
+          <RoundLanes navigator={navigator} isProjected isFollower={children === undefined} />
         )}
         {children}
       </div>
@@ -75,7 +88,14 @@ function Follower({ navigator, position }: { navigator: ReplayNavigator; positio
     if (position.isPlaying) navigator.togglePlayback()
   }, [navigator, position])
   const moment = useMoment(navigator)
-  return <ProjectorLayout navigator={navigator} moment={moment} story={useStory(navigator, moment)} />
+  return (
+    <ProjectorLayout
+      navigator={navigator}
+      moment={moment}
+      story={useStory(navigator, moment)}
+      isBlank={position.isBlank}
+    />
+  )
 }
 
 interface FollowedReplayProps {

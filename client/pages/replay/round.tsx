@@ -1,4 +1,5 @@
-// The page of a replayed round: a list of moments, the chosen one in two panes, and the controls that move through it.
+// The page of a replayed round: a list of moments, the overview or one moment in two panes, and the lanes and controls
+// that move through it.
 
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -12,7 +13,6 @@ import { Button, InvariantStatusIcon, SegmentedControl } from '../../components/
 import { parseReplayFragment, replayFragment } from '../../model/replay/address.ts'
 import { momentChannel } from '../../model/replay/moment-channel.ts'
 import { questionOfMoment } from '../../model/replay/moment-question.ts'
-import { isQuestionForClass } from '../../model/replay/moment.ts'
 import type { ShownMoment } from '../../model/replay/moment.ts'
 import { ReplayNavigator } from '../../model/replay/navigator.ts'
 import type { ProjectedRecording, Projection } from '../../model/replay/projection.ts'
@@ -24,8 +24,9 @@ import { findSavedClass } from '../../storage/saved-classes.ts'
 import { useReplayKeys } from './keys.ts'
 import { MomentList, NodeTabs } from './moment-list.tsx'
 import { MomentView } from './moment-view.tsx'
-import { PlayButtons, RoundTimeline, StepButtons, stepsOf } from './playback.tsx'
-import { ProjectorLayout, useMoment } from './projected.tsx'
+import { PlayButtons, StepButtons, stepsOf } from './playback.tsx'
+import { isAnswerCovered, ProjectorLayout, useMoment } from './projected.tsx'
+import { RoundLanes } from './round-lanes.tsx'
 import { StoryView, useStory } from './story.tsx'
 import { openList, ReplayTopBar } from './top-bar.tsx'
 import type { OpenedRound } from './top-bar.tsx'
@@ -61,11 +62,12 @@ function usePublish(projection: Projection, recording: ProjectedRecording, navig
   const { clock } = navigator
   const projector = projectorPartOf(navigator)
   const isPlaying = clock.playing.value
+  const isBlank = projection.isBlank.value
   const view = replayFragment({ ...navigator.address, atMs: undefined, projector })
   useLayoutEffect(() => {
     const fragment = replayFragment({ ...navigator.address, atMs: clock.at(performance.now()), projector })
-    projection.publish(recording, { fragment, isPlaying, speed: clock.speed.peek() })
-  }, [recording, view, clock.version.value, isPlaying, projection.state.value === 'off'])
+    projection.publish(recording, { fragment, isPlaying, isBlank, speed: clock.speed.peek() })
+  }, [recording, view, clock.version.value, isPlaying, isBlank, projection.state.value === 'off'])
 }
 
 /** Lets the instructor views ask the class about the moment, unless that is null. */
@@ -80,8 +82,9 @@ function useOffer(recording: ProjectedRecording, navigator: ReplayNavigator, mom
   useWindowEvent('pagehide', withdraw)
 }
 
-function Warnings({ navigator }: { navigator: ReplayNavigator }) {
+function Warnings({ navigator, isBlank }: { navigator: ReplayNavigator; isBlank: boolean }) {
   const warnings = [
+    ...(isBlank ? [texts.projector.isBlank] : []),
     ...replayWarnings(navigator.round.replayed),
     ...(navigator.isLinkUnknown.value ? [texts.unknownLink] : []),
   ]
@@ -123,12 +126,24 @@ export function RoundPage(props: OpenedRound) {
   // An earlier round has no screens of its nodes.
   const momentPane = props.round.moments === null ? 'truth' : 'saw'
   const [phonePane, setPhonePane] = useState<PhonePane>(momentPane)
-  const { atMs, node, step, showsDiagram, isRevealed } = navigator.position
+  const { atMs, node, row, step, showsDiagram, showsCluster } = navigator.position
   const ownNode = navigator.lists.ownNodeAt(navigator.position.atMs)
   const isProjectedHere = projection.state.value === 'here'
-  const isCovered = projection.state.value !== 'off' && isQuestionForClass(moment) && !isRevealed
+  const isProjected = projection.state.value !== 'off'
+  const isBlank = projection.isBlank.value
+  const isCovered = isProjected && isAnswerCovered(navigator, moment)
   const steps = stepsOf(navigator, story.story, isCovered)
-  const openStory = story.label === null ? null : () => navigator.showStep(0)
+  const bestIncident = useMemo(() => navigator.bestIncident(), [navigator])
+  // Where the overview's moment has no story, the round's is that of its best incident.
+  const storyRow = story.label === null && showsCluster ? bestIncident : undefined
+  const storyLabel = storyRow === undefined ? story.label : texts.story.ofRound
+  const showStory = (): void => {
+    if (storyRow !== undefined) navigator.choose(storyRow)
+    navigator.showStep(0)
+  }
+  const openStory = storyLabel === null ? null : showStory
+  const toggleBlank = isProjected ? () => void (projection.isBlank.value = !isBlank) : null
+  const showCluster = showsCluster ? null : () => navigator.chooseNode(null)
   const toggleStory = step === null ? openStory : () => navigator.showStep(null)
   const leaveProjector = (): void => {
     navigator.chooseNode(null)
@@ -145,15 +160,16 @@ export function RoundPage(props: OpenedRound) {
     ...steps,
     play: step === null ? () => navigator.togglePlayback() : steps.next,
     story: toggleStory,
-    close: step === null ? (isProjectedHere ? leaveProjector : null) : toggleStory,
+    blank: toggleBlank,
+    close: step === null ? (isProjectedHere ? leaveProjector : showCluster) : toggleStory,
   })
   useEffect(() => {
-    projection.onPress = press => (press === 'story' ? toggleStory : steps[press])?.()
+    projection.onPress = press => ({ ...steps, story: toggleStory, blank: toggleBlank })[press]?.()
   })
 
   const storyButton = toggleStory && (
     <Button title={texts.story.key} onClick={toggleStory}>
-      {step === null ? story.label : texts.story.close}
+      {step === null ? storyLabel : texts.story.close}
     </Button>
   )
   const savedClass = useMemo(() => findSavedClass(info?.classCode ?? ''), [info])
@@ -176,7 +192,7 @@ export function RoundPage(props: OpenedRound) {
   useLayoutEffect(() => setAskPressed(false), [projection.state.value])
   if (isProjectedHere)
     return (
-      <ProjectorLayout navigator={navigator} moment={moment} story={story} tools={askClass}>
+      <ProjectorLayout navigator={navigator} moment={moment} story={story} isBlank={isBlank} tools={askClass}>
         <footer class="replay-footer">
           <Button kind="quiet" icon="exit" onClick={leaveProjector}>
             {texts.projector.leave}
@@ -199,9 +215,13 @@ export function RoundPage(props: OpenedRound) {
   )
   const phonePanes: { value: PhonePane; label: string }[] = [
     { value: 'list', label: texts.list.label },
-    { value: 'saw', label: texts.panes.saw({ node, isOwn: node === ownNode }) },
+    ...(showsCluster ? [] : [{ value: 'saw' as const, label: texts.panes.saw({ node, isOwn: node === ownNode }) }]),
     { value: 'truth', label: texts.panes.truth },
   ]
+  const pane = showsCluster && phonePane === 'saw' ? 'truth' : phonePane
+  const isOverview = showsCluster && step === null
+  const isAtStart = showsCluster && row === null && atMs === 0
+  const detail = step === null ? (isAtStart ? texts.headline.hint : moment.detail) : undefined
   return (
     <div class="replay">
       <ReplayTopBar
@@ -211,8 +231,8 @@ export function RoundPage(props: OpenedRound) {
         showsText={showsText}
         onShowText={setShowsText}
       />
-      <Warnings navigator={navigator} />
-      <main class="replay-main" data-pane={step === null ? phonePane : 'story'}>
+      <Warnings navigator={navigator} isBlank={isBlank} />
+      <main class="replay-main" data-pane={step === null ? pane : 'story'}>
         <NodeTabs navigator={navigator} />
         <MomentList
           navigator={navigator}
@@ -222,13 +242,16 @@ export function RoundPage(props: OpenedRound) {
         />
         <div class="replay-headline">
           <h2 aria-live={navigator.clock.playing.value ? 'off' : 'polite'} aria-atomic="true">
-            <time class="mono">{formatClock(atMs, 'm:ss')}</time> {story.story?.title ?? moment.headline}
+            <time class="mono">{formatClock(atMs, 'm:ss')}</time>{' '}
+            {story.story?.title ?? (isAtStart ? texts.headline.overview : moment.headline)}
+            {detail && <small> {detail}</small>}
           </h2>
+          {isOverview && viewSwitch}
           {askClass}
           {storyButton}
         </div>
         <div class="replay-phone-panes">
-          <SegmentedControl label={texts.panes.label} value={phonePane} options={phonePanes} onChange={setPhonePane} />
+          <SegmentedControl label={texts.panes.label} value={pane} options={phonePanes} onChange={setPhonePane} />
         </div>
         <ErrorBoundary resetKey={String(step)}>
           {step === null ? (
@@ -238,16 +261,17 @@ export function RoundPage(props: OpenedRound) {
               ownNode={ownNode}
               showsText={showsText}
               showsNames={!wasProjectedHere}
-              truthTools={viewSwitch}
+              truthTools={!showsCluster && viewSwitch}
             />
           ) : (
             <StoryView state={story} step={step} ownNode={ownNode} showsText={showsText} />
           )}
         </ErrorBoundary>
+        {isOverview && <RoundLanes navigator={navigator} showsText={showsText} />}
       </main>
       <footer class="replay-footer">
         <PlayButtons navigator={navigator} />
-        <RoundTimeline navigator={navigator} />
+        {!isOverview && <RoundLanes navigator={navigator} />}
         <StepButtons {...steps} />
       </footer>
     </div>

@@ -27,6 +27,7 @@ import { enterFullScreen } from '../../navigation/full-screen.ts'
 import { recordingStem } from '../../storage/document-name.ts'
 import { findSavedClass, loadSavedClasses } from '../../storage/saved-classes.ts'
 import type { SavedClass } from '../../storage/saved-classes.ts'
+import { overviewOf } from './round-lanes.tsx'
 
 const DIALOGS = ['share', 'export'] as const
 
@@ -152,7 +153,7 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
   const dialogs = useLoaded(() => (isRoundDialog ? import('./dialogs.tsx') : undefined), [isRoundDialog])
   const RoundDialog = isRoundDialog ? dialogs?.ROUND_DIALOGS[dialog] : undefined
   const name = info === null ? props.name : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
-  const { step, showsDiagram } = navigator.position
+  const { step, showsDiagram, showsCluster } = navigator.position
   // In a narrow window, the round's name and result need the room.
   const isNarrow = useMediaQuery('(max-width: 79em)')
   const isProjected = projection.state.value !== 'off'
@@ -160,9 +161,17 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
     navigator.reveal(false)
     projection.start(enterFullScreen)
   }
+  const stem = name.replace(/\.\w+$/, '')
+  const hasDiagram = story !== null || (showsDiagram && step === null)
+  const saveOverview = async (format: 'svg' | 'png'): Promise<void> => {
+    const { saveLanes } = await import('../../components/lanes/save.tsx')
+    const topic = topicHeading(round.mission.id).name
+    const title =
+      round.result === null ? topic : texts.tools.lanesTitle({ topic, result: formatClusterResult(round.result) })
+    await saveLanes(overviewOf(navigator, true), title, format, stem)
+  }
   const save = (format: 'svg' | 'png'): void => {
     const svg = document.querySelector<SVGSVGElement>('.sequence-figure svg')
-    const stem = name.replace(/\.\w+$/, '')
     if (svg !== null)
       void saveFigure(svg, format, step === null ? stem : `${stem}-${step + 1}`, story?.steps[step ?? -1])
   }
@@ -197,7 +206,14 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
         <Button kind="quiet" onClick={() => props.onShowText(!showsText)}>
           {showsText ? sequenceTexts.showPicture : sequenceTexts.showText}
         </Button>
-        {(story !== null || (showsDiagram && step === null)) &&
+        {showsCluster &&
+          step === null &&
+          (['svg', 'png'] as const).map(format => (
+            <Button kind="quiet" onClick={() => void saveOverview(format)}>
+              {texts.tools.saveLanes({ format: format.toUpperCase() })}
+            </Button>
+          ))}
+        {hasDiagram &&
           (['svg', 'png'] as const).map(format => (
             <Button kind="quiet" onClick={() => save(format)}>
               {texts.tools.saveDiagram({ format: format.toUpperCase() })}

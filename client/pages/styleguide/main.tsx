@@ -1,5 +1,4 @@
 import '../../style/index.css'
-import '../../style/timeline.css'
 import '../../style/styleguide.css'
 import { signal } from '@preact/signals'
 import {
@@ -28,7 +27,30 @@ import { mount } from '../../components/mount.ts'
 import { sampleScene } from '../../phaser/sample.ts'
 import type { NodeGlyphProps } from '../../components/index.ts'
 import { TallyChart } from '../../components/tally.tsx'
-import { Timeline } from '../../components/timeline/timeline.tsx'
+import { Lanes } from '../../components/lanes/lanes.tsx'
+import type { Overview, StateSpan } from '../../model/lanes/overview.ts'
+
+const sampleStates = (...states: [toMs: number, fill: StateSpan['fill'], text: string][]): StateSpan[] =>
+  states.map(([toMs, fill, text], n) => ({ id: '', fromMs: states[n - 1]?.[0] ?? 0, toMs, fill, text, shortText: '' }))
+
+const SAMPLE_OVERVIEW: Overview = {
+  endMs: 300_000,
+  faults: [{ id: '', fromMs: 120_000, toMs: 220_000, text: 'Crash A', nodes: ['A'] }],
+  lanes: [
+    {
+      node: 'A',
+      states: sampleStates([120_000, 'full', 'T1 leader'], [220_000, 'down', 'down'], [300_000, 'empty', 'T2']),
+      mistakes: [],
+    },
+    {
+      node: 'B',
+      states: sampleStates([140_000, 'empty', 'T1 follower'], [190_000, 'third', 'T2'], [300_000, 'full', 'T2 leader']),
+      mistakes: [{ id: '', atMs: 110_000, text: 'Voted twice' }],
+    },
+  ],
+  violations: [{ id: '', atMs: 156_000, text: 'Violated: One leader per term' }],
+  requests: [40, 44, 160, 250].map(second => ({ atMs: 1_000 * second, isServed: second !== 160 })),
+}
 
 /** Samples of inbox cards, faults and violations. */
 function CardSamples() {
@@ -233,8 +255,6 @@ export function SymbolSamples() {
   )
 }
 
-const cursorMs = signal(142_000)
-
 /** Shows every component in every state, in one theme. */
 function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
   return (
@@ -272,24 +292,8 @@ function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
           ]}
         />
       </div>
-      <div class="guide-band" data-part="timeline">
-        <Timeline
-          durationMs={300_000}
-          cursorMs={cursorMs.value}
-          onSeek={value => {
-            cursorMs.value = value
-          }}
-          violations={[{ atMs: 156_000, label: 'no-stale-serve violated at 02:36' }]}
-          ticks={[
-            { atMs: 60_000, label: '1:00' },
-            { atMs: 180_000, label: '3:00' },
-          ]}
-          bands={[
-            { key: 'a', label: 'loss 10%', fromMs: 40_000, toMs: 90_000 },
-            { key: 'b', label: 'partition', fromMs: 134_000, toMs: 180_000 },
-            { key: 'd', label: 'crash E', fromMs: 150_000, toMs: 170_000 },
-          ]}
-        />
+      <div class="guide-band" data-part="lanes">
+        <Lanes overview={SAMPLE_OVERVIEW} />
       </div>
       <StageSample theme={theme} />
       <div class="guide-fog" data-part="fog">

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { placeBands } from '#client/model/timeline-layout.ts'
 import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { extractPartialCode } from '#shared/classroom/class-code.ts'
 
@@ -53,17 +52,4 @@ test('reduces a pasted code to six valid characters', () => {
   expect(extractPartialCode(' k7m-4qx\n')).toBe('K7M4QX')
   expect(extractPartialCode('O0I1L')).toBe('')
   expect(extractPartialCode('ABCDEFGH')).toBe('ABCDEF')
-})
-
-const bandsOf = (...spans: [number, number][]) => spans.map(([fromMs, toMs]) => ({ fromMs, toMs }))
-
-test('bands share a row only if they do not overlap, at their least width', () => {
-  const rowsAt = (msPerPx: number) => placeBands(bandsOf([0, 10], [5, 20], [10, 12]), msPerPx, 3).map(({ row }) => row)
-  expect(rowsAt(1)).toEqual([0, 1, 0])
-  expect(rowsAt(2)).toEqual([0, 1, 2])
-})
-
-test('bands that find no free row are joined', () => {
-  const bands = bandsOf([0, 10], [1, 11], [2, 12])
-  expect(placeBands(bands, 0, 2)).toMatchObject([{ more: 0 }, { row: 1, toMs: 12, more: 1 }])
 })

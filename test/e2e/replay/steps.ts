@@ -32,7 +32,7 @@ export async function showDiagram(page: Page): Promise<void> {
 
 /** Moves the cursor off any decision, and waits for the stage. */
 export async function showStage(page: Page): Promise<void> {
-  await page.locator('.timeline-cursor').press('ArrowRight')
+  await page.locator('.lanes-cursor').press('ArrowRight')
   await page.locator('.replay-stage:not([data-hidden]) .stage[aria-busy="false"] canvas').waitFor()
 }
 

@@ -31,7 +31,10 @@ describe('the question of a moment', () => {
     const seats = recording.header.nodes.map(node => ({ node, name: `Student ${node}`, isOwn: false }))
     lists = new ReplayLists(round, { viewer: 'instructor', clusters: [], seats }, null)
     const row = lists.cluster.find(other => other.kind === 'incident')!
-    mistake = momentAt({ round, lists, featured: null }, { row, node: row.outline.node!, atMs: row.atMs })
+    mistake = momentAt(
+      { round, lists, featured: null },
+      { showsCluster: false, row, node: row.outline.node!, atMs: row.atMs },
+    )
   })
   const withOptions = (change: (options: NonNullable<ShownMoment['options']>) => ShownMoment['options']) =>
     questionOfMoment(round, { ...mistake, options: change(mistake.options!) })
@@ -105,7 +108,11 @@ describe('the questions of a round', () => {
       const times = Array.from({ length: 30 }, (_, index) => 3_000 * index)
       const texts = times.flatMap(atMs =>
         recording.header.nodes.map(
-          node => questionOfMoment(round, momentAt({ round, lists, featured: null }, { row: null, node, atMs })).text,
+          node =>
+            questionOfMoment(
+              round,
+              momentAt({ round, lists, featured: null }, { showsCluster: false, row: null, node, atMs }),
+            ).text,
         ),
       )
       expect(texts.some(text => text !== '')).toBe(true)

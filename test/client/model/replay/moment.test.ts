@@ -23,7 +23,7 @@ const source = memoize(() => {
   return { round, lists: new ReplayLists(round, null, null), featured: null }
 })
 
-const momentOfRow = (row: Row) => momentAt(source(), { row, node: 'A', atMs: row.atMs })
+const momentOfRow = (row: Row) => momentAt(source(), { showsCluster: false, row, node: 'A', atMs: row.atMs })
 
 /** Returns the moment of A's first right answer, as if the score had taken it differently. */
 function momentOfAnswer(changes: Partial<NodeDecision>) {
@@ -60,7 +60,8 @@ describe('the headline of a moment', () => {
   })
 
   test('says that its node is down from the crash until the restart', () => {
-    const headlineAt = (atMs: number) => momentAt(source(), { row: null, node: 'B', atMs }).headline
+    const headlineAt = (atMs: number) =>
+      momentAt(source(), { showsCluster: false, row: null, node: 'B', atMs }).headline
     const down = 'Node B was down from 0:20 to 0:24'
     expect([19_999, 20_000, 23_999, 24_000].map(headlineAt)).toEqual(['', down, down, ''])
   })

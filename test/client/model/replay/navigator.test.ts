@@ -4,8 +4,9 @@ import { momentAt } from '#client/model/replay/moment.ts'
 import { ReplayNavigator } from '#client/model/replay/navigator.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
-import { describeReplayedFault } from '#client/model/replay/replay-text.ts'
-import { isProblem, nodeOf, ReplayLists } from '#client/model/replay/rows.ts'
+import { describeListedFault } from '#client/model/replay/replay-text.ts'
+import { isDecision, isProblem, nodeOf, ReplayLists } from '#client/model/replay/rows.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -70,6 +71,70 @@ describe("the cluster's list", () => {
   test('has the faults, but not the standing adversary', () => {
     expect(round.observer.faults.map(({ type }) => type)).toContain('adversary')
     expect(cluster.flatMap(row => (row.kind === 'fault' ? row.fault.type : []))).toEqual(['partition'])
+  })
+})
+
+describe("a student's replay", () => {
+  const seats = ['A', 'B', 'C', 'D'].map(node => ({ node, name: null, isOwn: node === best.node }))
+  const { lists } = open('', infoOf('student', seats))
+
+  test("lists and marks no classmate's mistake", () => {
+    const decisions = [...lists.cluster.filter(isDecision), ...lists.mistakes(false)]
+    expect(new Set(decisions.map(nodeOf))).toEqual(new Set([best.node]))
+  })
+
+  test("still lists the violation that followed a classmate's mistake", () => {
+    expect(lists.findViolation(other.violation!.n)).toMatchObject({ kind: 'violation', violation: other.violation })
+  })
+})
+
+describe('changes of leader', () => {
+  const raft = runToCompletion(
+    buildReplayRound(replay(playDecisionCards(missions['replicated-log']!, { seed: 2, stage: 'unguided' }))),
+  )
+  const { navigator, lists } = open('', null, raft)
+  const changes = lists.cluster.filter(row => row.kind === 'state')
+
+  test('are listed at the instants at which a badge gains or loses its flag', () => {
+    expect(new Set(changes.map(({ leadership }) => leadership))).toEqual(new Set(['gained', 'lost']))
+    for (const { atMs, segment, leadership } of changes) {
+      const seat = raft.replayed.recording.header.nodes.indexOf(segment.node)
+      const flags = [atMs - 1, atMs].map(ms => raft.cursor.at(ms).badges[seat]!.isLeader)
+      expect(flags).toEqual(leadership === 'gained' ? [false, true] : [true, false])
+    }
+  })
+
+  test("are in their node's list too", () => {
+    const [first] = changes
+    expect(open(`#node=${first!.segment.node}`, null, raft).navigator.rows.map(({ id }) => id)).toContain(first!.id)
+  })
+
+  test('say what the node had just received', () => {
+    const row = changes.find(({ segment, leadership }) => leadership === 'lost' && segment.state !== null)!
+    navigator.choose(row)
+    const { headline, detail } = momentAt(navigator, navigator.position)
+    expect(headline).toContain(`Node ${row.segment.node} stopped leading`)
+    const arrival = raft.evaluation!.trace.messageOf(row.segment.firstFact!)!.endings[0]!
+    expect(detail).toContain(describeFact(arrival, raft.mission))
+  })
+})
+
+describe('identical faults', () => {
+  const leases = runToCompletion(
+    buildReplayRound(replay(playDecisionCards(missions['lease']!, { seed: 1, stage: 'guided', untilMs: 60_000 }))),
+  )
+  const twins = leases.observer.faults.filter(({ type }) => type === 'duplicate')
+  const { lists } = open('', null, leases)
+  const rows = lists.cluster.flatMap(row => (row.kind === 'fault' && row.fault.type === 'duplicate' ? row : []))
+
+  test('share one row, which counts the messages of both', () => {
+    expect(rows.map(({ label }) => label)).toEqual([expect.stringMatching(/×2$/)])
+    const count = twins.reduce((sum, { fact }) => sum + leases.faultEffects.countsOf(fact).duplicated, 0)
+    expect(describeListedFault(leases, rows[0]!).counts).toContain(`${count} messages`)
+  })
+
+  test('are found by the address of either', () => {
+    expect(twins.map(({ fact }) => lists.find(`fault-${fact}`))).toEqual([rows[0], rows[0]])
   })
 })
 
@@ -165,8 +230,8 @@ describe('a round of another version', () => {
 
   test('counts the messages of a fault, but no requests as served', () => {
     const fault = earlier.observer.faults.find(({ type }) => type === 'partition')!
-    expect(describeReplayedFault(round, fault).counts).toMatch(/dropped.*served/)
-    expect(describeReplayedFault(earlier, fault).counts).toMatch(/^\d+ messages dropped\.$/)
+    expect(describeListedFault(round, { fault, twins: [] }).counts).toMatch(/dropped.*served/)
+    expect(describeListedFault(earlier, { fault, twins: [] }).counts).toMatch(/^\d+ messages dropped\.$/)
   })
 
   test('lists no answers and computes no score where none were stored', () => {
@@ -189,7 +254,11 @@ describe('a round of another version', () => {
 
 describe('ReplayNavigator', () => {
   test.each([
-    ['', { id: best.id, node: best.node, listsCluster: true }],
+    ['', { id: undefined, atMs: 0, showsCluster: true }],
+    ['#t=25000', { id: undefined, atMs: 25_000, showsCluster: true }],
+    ['#step=1', { id: best.id, node: best.node, step: 0 }],
+    ['#t=25000&node=B&list=cluster', { atMs: 25_000, node: 'B', listsCluster: true, showsCluster: false }],
+    [`#decision=${other.id}`, { id: other.id, node: other.node, showsCluster: false }],
     [`#incident=${other.id}`, { id: other.id, node: other.node, listsCluster: true }],
     [`#cause=${other.violation!.n}`, { id: other.id, node: other.node, listsCluster: true }],
     [`#node=${best.node}`, { id: best.id, node: best.node, listsCluster: false }],
@@ -237,7 +306,7 @@ describe('ReplayNavigator', () => {
   })
 
   test("shows another node's screen at the time of a mistake", () => {
-    const { navigator } = open()
+    const { navigator } = open(`#decision=${best.id}`)
     navigator.chooseNode(other.node)
     expect(navigator.position).toMatchObject({ atMs: best.decision.atMs, node: other.node, row: null })
   })
@@ -250,16 +319,43 @@ describe('ReplayNavigator', () => {
     expect(navigator.position).toMatchObject({ atMs: 1_000, row: null })
   })
 
-  test('stops playing at each listed mistake in turn, and then at the end', () => {
-    const { navigator, lists, time } = open('#t=0')
-    const stops: (string | undefined)[] = []
-    while (navigator.position.atMs < round.endMs && stops.length <= lists.cluster.length) {
-      navigator.togglePlayback()
-      time.nowMs += round.endMs
+  test('plays to the end on one press', () => {
+    const { navigator, time } = open()
+    navigator.togglePlayback()
+    while (navigator.clock.playing.value) {
+      time.nowMs += 1_000
       navigator.tick()
-      stops.push(navigator.position.row?.id)
     }
-    expect(stops).toEqual([...lists.cluster.filter(isProblem).map(({ id }) => id), undefined])
+    expect(navigator.position).toMatchObject({ atMs: round.endMs, showsCluster: true })
+  })
+
+  test('stops at the mistake up to which a link plays', () => {
+    const { navigator, lists, time } = open('#t=0&play=1')
+    time.nowMs += round.endMs
+    navigator.tick()
+    expect(navigator.position.row).toBe(lists.cluster.find(isProblem))
+  })
+
+  test('opens both panes at a mistake, and the overview at a fault', () => {
+    const { navigator, lists } = open()
+    const showsClusterAt = (kind: string): boolean => {
+      navigator.choose(lists.cluster.find(row => row.kind === kind)!)
+      return navigator.position.showsCluster
+    }
+    expect(['incident', 'fault'].map(showsClusterAt)).toEqual([false, true])
+  })
+
+  test('returns to the overview at a mistake from its address', () => {
+    const { navigator } = open(`#decision=${best.id}`)
+    navigator.chooseNode(null)
+    expect(open(replayFragment(navigator.address)).navigator.position).toEqual(navigator.position)
+  })
+
+  test("goes from a harmless mistake in the lanes to its node's answers", () => {
+    const { navigator, lists } = open()
+    const row = lists.mistakes(false).find(({ kind }) => kind === 'answer')!
+    navigator.chooseInLanes(row.id)
+    expect(navigator.position).toMatchObject({ row, node: nodeOf(row), listsCluster: false, showsCluster: false })
   })
 
   test('returns from the story to the same moment', () => {
@@ -279,7 +375,7 @@ describe('ReplayNavigator', () => {
 test('the truth beside a waiting node is about the key on its board', () => {
   const { navigator } = open()
   const keys = Array.from({ length: 70 }, (_, second) => {
-    const { screen, subject } = momentAt(navigator, { row: null, node: 'B', atMs: second * 1_000 })
+    const { screen, subject } = momentAt(navigator, { showsCluster: false, row: null, node: 'B', atMs: second * 1_000 })
     const { summary } = drawScreen(round.mission, screen!, COMPACT_BOARD, { isOwn: true, names: {} })
     return { subject, onBoard: /(?:replica of | )([a-z])[.:] /.exec(summary)?.[1] }
   }).filter(({ onBoard }) => onBoard !== undefined)

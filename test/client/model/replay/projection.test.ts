@@ -4,7 +4,7 @@ import { Projection, ProjectionFollower, watchProjection } from '#client/model/r
 import type { QuestionView } from '#shared/wire/question.ts'
 
 const recording = { text: 'a recording', id: null, info: null, featured: null }
-const at = (fragment: string) => ({ fragment, isPlaying: false, speed: 1 })
+const at = (fragment: string) => ({ fragment, isPlaying: false, speed: 1, isBlank: false })
 let posted: unknown[]
 
 beforeEach(() => {

@@ -1,10 +1,10 @@
 // The finished output of a round's review, as the pages show it: its debriefs, its replay and the rows of its faults.
 
+import { isListedFault } from '#client/model/cluster/listed-faults.ts'
 import { toStageFault } from '#client/model/cluster/stage-fault.ts'
-import { describeReplayedFault } from '#client/model/replay/replay-text.ts'
+import { describeListedFault } from '#client/model/replay/replay-text.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
-import { isListedFault } from '#client/model/replay/rows.ts'
 import { withOwnNode } from '#shared/describe/own-node.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -45,7 +45,7 @@ export interface FaultRow {
 
 export const faultRowsOf = (round: ReplayRound): FaultRow[] =>
   round.observer.faults.filter(isListedFault).map(fault => {
-    const { counts, harm } = describeReplayedFault(round, fault)
+    const { counts, harm } = describeListedFault(round, { fault, twins: [] })
     const { label } = toStageFault(fault, round.replayed.recording.header.nodes)
     return { start: fault.fact, label, text: [counts, harm].filter(Boolean).join(' ') }
   })

@@ -1,0 +1,136 @@
+// A cluster's round at a glance: its faults, a lane of states for each node, its violations and its clients' requests.
+// The replay and a student's ending draw the same overview, and each decides which mistakes its reader may see.
+
+import { isServed } from '#shared/analysis/served.ts'
+import { invariantName } from '#shared/describe/invariant-name.ts'
+import type { NodeLane, Segment } from '#shared/review/lanes.ts'
+import { OVERDUE_AFTER_MS } from '#shared/sim/model/availability.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { NodeId, RequestId, SimMs } from '#shared/sim/model/types.ts'
+import type { LaneState } from '#shared/sim/model/view/screen.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
+import { texts } from '#text/lanes'
+import { listFaults } from '../cluster/listed-faults.ts'
+import { createFaultTracker } from '../cluster/observed-faults.ts'
+import type { ObservedFault } from '../cluster/observed-faults.ts'
+
+/** Something that happened at one instant. `id` names its moment in a replay. */
+export interface Mark {
+  id: string
+  atMs: SimMs
+  text: string
+}
+
+/** Something that lasted. */
+export interface Span {
+  id: string
+  fromMs: SimMs
+  toMs: SimMs
+  text: string
+}
+
+/** A segment of a lane. `shortText` stands in where `text` does not fit, and may be empty. */
+export interface StateSpan extends Span {
+  fill: LaneState['fill'] | 'down'
+  shortText: string
+}
+
+/** `nodes` are those whose lanes the fault marks. */
+export interface FaultSpan extends Span {
+  nodes: readonly NodeId[]
+}
+
+/** Every list is in time order. */
+export interface Overview {
+  endMs: SimMs
+  faults: readonly FaultSpan[]
+  /** Empty for an earlier round, like `requests`. */
+  lanes: readonly { node: NodeId; states: readonly StateSpan[]; mistakes: readonly Mark[] }[]
+  violations: readonly Mark[]
+  /** The requests of the share served, each at the time at which it ended or became overdue. */
+  requests: readonly { atMs: SimMs; isServed: boolean }[]
+}
+
+export interface OverviewSource {
+  mission: Mission
+  nodes: readonly NodeId[]
+  facts: readonly Fact[]
+  endMs: SimMs
+  /** Null for an earlier round, whose states and share served this version cannot tell. */
+  lanes: readonly NodeLane[] | null
+  /** The mistakes to mark. */
+  mistakes: readonly (Mark & { node: NodeId })[]
+  /** The violations to mark. They have a row of their own, so that none is pinned on a node. */
+  violations: readonly FactOf<'violated'>[]
+  /** Returns the id of a violation's moment. */
+  idOfViolation?: (violation: FactOf<'violated'>) => string | undefined
+}
+
+export const segmentId = ({ node, fromMs }: Segment): string => `state-${node}-${fromMs}`
+
+/** Words a segment's state, such as "T3 leader". */
+export const describeState = ({ view }: Mission, { state }: Segment): string =>
+  state === null ? texts.down : `${state.label} ${view.describeBadge(state.summary)}`.trim()
+
+/** Returns a fault's nodes, or else those with the most of its links: both ends of one, or a partition's minority. */
+function nodesHitBy({ nodes, links }: ObservedFault, all: readonly NodeId[]): readonly NodeId[] {
+  if (nodes.length > 0 || links.length === 0) return nodes
+  const counts = all.map(node => links.filter(link => link.includes(node)).length)
+  return all.filter((_, seat) => counts[seat] === Math.max(...counts))
+}
+
+function listRequests({ mission, facts }: OverviewSource): Overview['requests'] {
+  const waitingSinceMs = new Map<RequestId, SimMs>()
+  const ended = new Map<RequestId, { atMs: SimMs; isServed: boolean }>()
+  for (const fact of facts) {
+    const { kind, atMs } = fact
+    if (kind === 'asked' || kind === 'requested') getOrInsert(waitingSinceMs, fact.request, () => atMs)
+    if (kind === 'replied' || kind === 'expired' || kind === 'unreachable') {
+      waitingSinceMs.delete(fact.request)
+      ended.set(fact.request, { atMs, isServed: kind === 'replied' && isServed(mission, fact) })
+    }
+    const wronged = kind === 'complained' && fact.wasServed ? ended.get(fact.request) : undefined
+    if (wronged !== undefined) wronged.isServed = false
+  }
+  const overdue = [...waitingSinceMs.values()]
+    .map(sinceMs => ({ atMs: sinceMs + OVERDUE_AFTER_MS, isServed: false }))
+    .filter(({ atMs }) => atMs < (facts.at(-1)?.atMs ?? 0))
+  return [...ended.values(), ...overdue].toSorted((a, b) => a.atMs - b.atMs)
+}
+
+/** Builds the overview of a finished round, in time proportional to its facts. */
+export function buildOverview(source: OverviewSource): Overview {
+  const { mission, nodes, facts, endMs, lanes, idOfViolation } = source
+  const faults = createFaultTracker(nodes)
+  for (const fact of facts) faults.add(fact)
+  const mistakes = source.mistakes.toSorted((a, b) => a.atMs - b.atMs)
+  return {
+    endMs,
+    faults: listFaults(faults.all, nodes).map(({ id, label, fault }) => ({
+      id,
+      fromMs: fault.startedMs,
+      toMs: fault.endedMs ?? endMs,
+      text: label,
+      nodes: nodesHitBy(fault, nodes),
+    })),
+    lanes: (lanes ?? []).map((segments, seat) => ({
+      node: nodes[seat] ?? '',
+      states: segments.map(segment => ({
+        id: segmentId(segment),
+        fromMs: segment.fromMs,
+        toMs: segment.toMs,
+        text: describeState(mission, segment),
+        shortText: segment.state?.label ?? '',
+        fill: segment.state?.fill ?? 'down',
+      })),
+      mistakes: mistakes.filter(({ node }) => node === nodes[seat]),
+    })),
+    violations: source.violations.map(violation => ({
+      id: idOfViolation?.(violation) ?? '',
+      atMs: violation.atMs,
+      text: texts.violated({ name: invariantName(mission, violation.invariant) }),
+    })),
+    requests: lanes === null ? [] : listRequests(source),
+  }
+}
