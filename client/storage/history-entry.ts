@@ -16,6 +16,8 @@ interface HistoryState {
   isTrial?: true
   /** Whether the user said that they are the absent student whose name they typed. Absent until they answer. */
   isNamesake?: boolean
+  /** Present once the page has shown a briefing, or has pointed a latecomer to the rules. */
+  isBriefed?: true
   /** Unix time of the last automatic reload. */
   reloadedAtMs?: number
   /** How many times in a row the page reloaded because its first files did not arrive. */

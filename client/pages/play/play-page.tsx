@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { BlockedNotice } from '../../components/class/blocked.tsx'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
@@ -27,7 +27,7 @@ import { usePreloadDebrief } from '../../screens/debrief/load.ts'
 import { RoundThenDebrief } from '../../screens/debrief/round-then-debrief.tsx'
 import { pathTo } from '../../navigation/paths.ts'
 import { playUrl } from '../../navigation/seat-urls.ts'
-import { isTrialPage } from '../../storage/history-entry.ts'
+import { getHistoryState, isTrialPage, updateHistoryState } from '../../storage/history-entry.ts'
 import { loadProgress } from '../../storage/progress.ts'
 import { loadSeat } from '../../storage/seats.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
@@ -153,20 +153,24 @@ function useClassCoach(game: StudentSession): CoachControl {
   )
 }
 
+/** Points a student who has missed the briefing to the rules, unless they know the mission. A reload misses nothing. */
+function useLatecomerNotice({ link, student }: StudentSession, isPlaying: boolean): void {
+  const isBriefing = link.lobby.value?.phase === 'briefing'
+  useLayoutEffect(() => {
+    if (!(isBriefing || isPlaying) || getHistoryState().isBriefed || isTrialPage()) return
+    updateHistoryState({ isBriefed: true })
+    if (isPlaying && !loadProgress().coached.includes(student.round.missionId)) student.notify(texts.joinedLate, 'info')
+  }, [isBriefing, isPlaying])
+}
+
 /** Selects the student's screen for the current phase. */
 function PhaseScreen({ game, work }: ScreenProps) {
   const lobby = game.link.lobby.value
   const seat = game.student.round.seat.value
-  // A student who joins mid-round has not seen the briefing, and needs it unless they know the mission.
-  const sawBriefing = useRef(false)
   const isPlaying = lobby?.phase === 'round' && seat?.round === lobby.round
-  if (lobby?.phase === 'briefing') sawBriefing.current = true
   const sawLesson = useRef(false)
   if (lobby !== null && lobby.phase !== 'lobby') sawLesson.current = true
-  useEffect(() => {
-    if (!isPlaying || sawBriefing.current || isTrialPage()) return
-    if (!loadProgress().coached.includes(lobby.missionId)) game.student.notify(texts.joinedLate, 'info')
-  }, [isPlaying])
+  useLatecomerNotice(game, isPlaying)
   usePreloadDebrief(isPlaying ? seat.mission : null)
   const coach = useClassCoach(game)
   if (game.link.state.value === 'refused') return <JoinRefused game={game} work={work} />

@@ -98,6 +98,15 @@ test('counts the lucky clusters of a large class', () => {
   expect(describeLargeClass([lucky, safe, result])).toContain('Safe but risky: 1.')
 })
 
+test('recalls the previous round of a single cluster in words, and of several as a count', () => {
+  const violated = { ...result, safety: { causes: 1, violations: 1, isExercised: true } }
+  const recall = (...clusters: Parameters<typeof describeResults>[0]['clusters']): string =>
+    describeResults({ round: 2, clusters: [safe] }, { round: 1, clusters })
+  expect(recall(violated)).toBe('In round 1 the cluster had a violation.')
+  expect(recall(safe)).toBe('In round 1 the cluster was safe.')
+  expect(recall(safe, violated, safe)).toBe('In round 1, 2 of 3 were safe.')
+})
+
 test('warns that availability is not comparable if only one round had extra faults', () => {
   const safety = { ...result.safety, isExercised: true }
   const roundWith = (round: number, addedFaultCount: number) => ({

@@ -56,6 +56,15 @@ describe('a student in a round', () => {
     await a.find('.last-answers', playText.redirectedTo({ node: leader ?? 'C' }))
   })
 
+  test('who reloads in mid-round is not taken for a latecomer', async () => {
+    const { a } = await startAlone()
+    a.isClockHeld = false
+    await a.reload()
+    await a.find('.round-timer')
+    await a.advance(500)
+    expect(a.text()).not.toContain(playText.joinedLate)
+  })
+
   test('who joins late is pointed to the rules, with the mission, level and glossary', async () => {
     const { code } = await startAlone()
     const tab = await site.visit(`/?code=${code}`)
