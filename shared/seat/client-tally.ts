@@ -13,16 +13,25 @@ export interface ClientTally {
   readonly gaveUp: number
   readonly declined: number
   readonly redirected: number
-  /** How many complaints the node has received, and the latest with its time on the node's clock. Absent if none. */
-  readonly complaints?: { count: number; latest: Complaint; atMs: ClockMs }
+  /** How many complaints the node has received, and the latest ones, newest first. Absent if none. */
+  readonly complaints?: { count: number; recent: readonly ReceivedComplaint[] }
 }
+
+interface ReceivedComplaint {
+  complaint: Complaint
+  atMs: ClockMs
+}
+
+export const RECENT_COMPLAINTS_MAX = 20
 
 export const EMPTY_TALLY: ClientTally = { served: 0, gaveUp: 0, declined: 0, redirected: 0 }
 
 /** Returns the tally after a fact. It is the same object unless the fact is about how a request ended. */
 export function addToTally({ workload }: MissionModel, tally: ClientTally, fact: VisibleFact): ClientTally {
   if (fact.kind === 'complaint-received') {
-    const complaints = { count: (tally.complaints?.count ?? 0) + 1, latest: fact.complaint, atMs: fact.atMs }
+    const { count = 0, recent = [] } = tally.complaints ?? {}
+    const { complaint, atMs } = fact
+    const complaints = { count: count + 1, recent: [{ complaint, atMs }, ...recent].slice(0, RECENT_COMPLAINTS_MAX) }
     return { ...tally, served: tally.served - Number(fact.wasServedHere), complaints }
   }
   if (fact.kind === 'expired') return { ...tally, gaveUp: tally.gaveUp + 1 }

@@ -1,4 +1,4 @@
-// The drawers that open over the board: the node's messages, and the mission's rules.
+// The drawers that open over the board: the node's messages and complaints, and the mission's rules.
 
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
@@ -10,6 +10,8 @@ import { TermConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Icon } from '../../components/icon.tsx'
 import type { IconName } from '../../components/icon.tsx'
 import { InboxCard } from '../../components/inbox-cards.tsx'
+import { withPlayerNames } from '../../model/student/player-names.ts'
+import type { PlayerNames } from '../../model/student/player-names.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-round.ts'
 import { useTemporaryFocus } from '../../components/hooks/use-temporary-focus.ts'
@@ -42,6 +44,25 @@ export function Drawer({ drawer: { id, title, content }, onClose }: { drawer: Dr
         <ErrorBoundary>{content}</ErrorBoundary>
       </div>
     </aside>
+  )
+}
+
+/** Lists the latest complaints about the node, newest first. They outlast a crash, as the tally does. */
+export function ComplaintList({ game, seat, names }: { game: StudentSession; seat: SeatState; names: PlayerNames }) {
+  const { complaints } = game.student.round.tally.value
+  if (complaints === undefined) return null
+  return (
+    <section class="complaint-list">
+      <h3>{texts.complaints}</h3>
+      <ul class="last-answers">
+        {complaints.recent.map(({ complaint, atMs }, index) => (
+          <li key={complaints.count - index}>
+            <time class="mono">{formatClock(atMs, 'm:ss')}</time>
+            <q>{withPlayerNames(names, seat.self.id, () => seat.mission.view.describeComplaint(complaint))}</q>
+          </li>
+        ))}
+      </ul>
+    </section>
   )
 }
 

@@ -123,8 +123,9 @@ export function ComplaintAlert({ seat: { mission, self }, names, complaints, isR
     const timer = setTimeout(() => setReadCount(count), VISIBLE_MS)
     return () => clearTimeout(timer)
   }, [count])
+  const latest = complaints?.recent[0]
   const isVisible =
-    complaints !== undefined && count !== dismissedCount && (isUnread || self.clockMs - complaints.atMs < VISIBLE_MS)
+    latest !== undefined && count !== dismissedCount && (isUnread || self.clockMs - latest.atMs < VISIBLE_MS)
   return (
     <div class="complaint" role="status">
       {isVisible && (
@@ -132,7 +133,7 @@ export function ComplaintAlert({ seat: { mission, self }, names, complaints, isR
           <ClientGlyph />
           <span>
             {texts.complaint}{' '}
-            <q>{withPlayerNames(names, self.id, () => mission.view.describeComplaint(complaints.latest))}</q>
+            <q>{withPlayerNames(names, self.id, () => mission.view.describeComplaint(latest.complaint))}</q>
           </span>
           <button type="button" class="sheet-close" aria-label={texts.putAway} onClick={() => setDismissedCount(count)}>
             <Icon name="cross" />

@@ -59,11 +59,13 @@ interface TallyLineProps {
   count: number
   labels?: MissionPlay['tallyLabels']
   isAnimated: boolean
+  /** Makes the line a button. */
+  onPress?: (() => void) | undefined
   children?: ComponentChildren
 }
 
 /** Shows one count. When it grows, a client flies to it from the card. */
-function TallyLine({ name, count, labels, isAnimated, children }: TallyLineProps) {
+function TallyLine({ name, count, labels, isAnimated, onPress, children }: TallyLineProps) {
   const flyer = useRef<HTMLSpanElement>(null)
   const lastCount = useRef(count)
   useLayoutEffect(() => {
@@ -85,12 +87,23 @@ function TallyLine({ name, count, labels, isAnimated, children }: TallyLineProps
       { duration: FLIGHT_MS, easing: 'ease-in-out' },
     )
   }, [count])
+  const content = (
+    <>
+      <b>{count}</b> {{ ...texts.tally, ...labels }[name]({ count })}
+    </>
+  )
   return (
     <p class={`tally-line is-${name}`} data-count={count}>
       <span class="tally-flyer" ref={flyer}>
         <ClientGlyph hasGivenUp={name === 'gaveUp'} />
       </span>
-      <b>{count}</b> {{ ...texts.tally, ...labels }[name]({ count })}
+      {onPress === undefined ? (
+        content
+      ) : (
+        <button type="button" onClick={onPress}>
+          {content}
+        </button>
+      )}
       {children}
     </p>
   )
@@ -98,10 +111,11 @@ function TallyLine({ name, count, labels, isAnimated, children }: TallyLineProps
 
 interface ClientTallyProps extends Pick<TallyLineProps, 'labels' | 'isAnimated'> {
   tally: ClientTally
+  onShowComplaints: TallyLineProps['onPress']
 }
 
 /** Counts the node's clients. The node cannot know that an answer was wrong, unless the client complains. */
-export function ClientTallyView({ tally, labels, isAnimated }: ClientTallyProps) {
+export function ClientTallyView({ tally, labels, isAnimated, onShowComplaints }: ClientTallyProps) {
   return (
     <section class="client-tally" aria-label={texts.tally.title}>
       <TallyLine name="served" count={tally.served} labels={labels} isAnimated={isAnimated} />
@@ -110,7 +124,9 @@ export function ClientTallyView({ tally, labels, isAnimated }: ClientTallyProps)
           <ClientGlyph />
         ))}
       </div>
-      {tally.complaints && <TallyLine name="complained" count={tally.complaints.count} isAnimated={false} />}
+      {tally.complaints && (
+        <TallyLine name="complained" count={tally.complaints.count} isAnimated={false} onPress={onShowComplaints} />
+      )}
       <TallyLine name="gaveUp" count={tally.gaveUp} labels={labels} isAnimated={isAnimated}>
         {tally.gaveUp > 0 && <ClientGlyph hasGivenUp />}
       </TallyLine>

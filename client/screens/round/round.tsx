@@ -29,7 +29,7 @@ import type { MissionModel } from '#shared/sim/model/mission-model.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay, CrashedCard, CrashedOverlay } from './node-down.tsx'
 import { ComplaintAlert, Announcement, PauseStatus, StandInNotice, Toast } from './notices.tsx'
-import { Drawer, MessageList, RuleGuide } from './drawers.tsx'
+import { ComplaintList, Drawer, MessageList, RuleGuide } from './drawers.tsx'
 import type { DrawerSpec } from './drawers.tsx'
 import { GlossaryTooltip } from './glossary-text.tsx'
 import { PlayMenu } from './menu.tsx'
@@ -56,6 +56,7 @@ const nodeHasClients = (
 const REFRESH_MS = 200
 /** A situation plays one warning sound when it has less time left than this. */
 const DEADLINE_WARNING_MS = 5_000
+const MESSAGES_DRAWER = 'messages'
 const RULES_DRAWER = 'rules'
 
 /** What a student can do only in a round that runs in their own browser. */
@@ -120,11 +121,21 @@ function useDrawer(isPaused: boolean, solo: SoloControls | undefined) {
   return { openId, close: () => open(null), toggle: (id: string) => open(id === openId ? null : id) }
 }
 
-function listDrawers(game: StudentSession, seat: SeatState): DrawerSpec[] {
+function listDrawers(game: StudentSession, seat: SeatState, names: PlayerNames): DrawerSpec[] {
   const { level, self } = seat
   const mission = missionForRole(seat.mission, self.role)
   return [
-    { id: 'messages', icon: 'mail', title: texts.messages, content: <MessageList game={game} seat={seat} /> },
+    {
+      id: MESSAGES_DRAWER,
+      icon: 'mail',
+      title: texts.messages,
+      content: (
+        <>
+          <ComplaintList game={game} seat={seat} names={names} />
+          <MessageList game={game} seat={seat} />
+        </>
+      ),
+    },
     {
       id: RULES_DRAWER,
       icon: 'book',
@@ -245,7 +256,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isOver = false, ...pro
   const canSkip = solo !== undefined && pacing === undefined && card.isQuiet && !student.round.isPaused.value
   const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
   const ownName = names[self.id]
-  const drawers = isOver ? [] : listDrawers(game, seat)
+  const drawers = isOver ? [] : listDrawers(game, seat, names)
   const openDrawer = drawers.find(({ id }) => id === drawer.openId)
   // A question or a drawer already says what to do in the pause that it brings.
   const isPauseShown = lobby.paused && !isOver && question === null && openDrawer === undefined
@@ -379,6 +390,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isOver = false, ...pro
           <ClientTallyView
             tally={student.round.tally.value}
             labels={mission.play.tallyLabels}
+            onShowComplaints={isReadOnly ? undefined : () => drawer.toggle(MESSAGES_DRAWER)}
             isAnimated={!isReadOnly && !student.round.isPaused.value}
           />
         )

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
+import { addToTally, EMPTY_TALLY, RECENT_COMPLAINTS_MAX } from '#shared/seat/client-tally.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
 import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -47,7 +47,18 @@ describe('a complaint', () => {
   test('takes only the request that went wrong off "served"', () => {
     const tallyAt = (node: string) =>
       seenAt(node).reduce((tally, fact) => addToTally(probe as unknown as Mission, tally, fact), EMPTY_TALLY)
-    expect(tallyAt('A')).toMatchObject({ served: 1, complaints: { count: 1, latest: complaint } })
-    expect(tallyAt('B')).toMatchObject({ served: 0, complaints: { count: 1, latest: complaint } })
+    expect(tallyAt('A')).toMatchObject({ served: 1, complaints: { count: 1, recent: [{ complaint }] } })
+    expect(tallyAt('B')).toMatchObject({ served: 0, complaints: { count: 1, recent: [{ complaint }] } })
+  })
+
+  test('stays in the tally, newest first, until too many have followed', () => {
+    const [received] = complaintsAt('A')
+    const timesMs = Array.from({ length: RECENT_COMPLAINTS_MAX + 1 }, (_, index) => index)
+    const { complaints } = timesMs.reduce(
+      (tally, atMs) => addToTally(probe as unknown as Mission, tally, { ...received!, atMs }),
+      EMPTY_TALLY,
+    )
+    expect(complaints?.count).toBe(timesMs.length)
+    expect(complaints?.recent.map(({ atMs }) => atMs)).toEqual(timesMs.slice(1).toReversed())
   })
 })
