@@ -33,6 +33,7 @@ import {
   lingeringCard,
   pressWithin,
   reduceCard,
+  REPLACED_MS,
   visibleOptions,
   warnedActionOf,
 } from './card-state.ts'
@@ -84,6 +85,8 @@ export interface DecisionCardView {
   options: readonly OptionView[]
   form: ActionForm | null
   isRuleFolded: boolean
+  /** Whether the card has just taken the place of one that the student had not answered. */
+  isReplacement: boolean
   feedback: { kind: 'alert' | 'mistake' | 'done' | 'remark'; text: string } | null
   /** The other situations. */
   queue: readonly Situation[]
@@ -367,6 +370,7 @@ export function createDecisionCardController({
       options: viewOptions(moment, situation),
       form: detour !== null && 'form' in detour ? detour.form : null,
       isRuleFolded: !pacing && (ruleStreaks.get(situation?.rule ?? '') ?? 0) >= RULE_STREAK_MIN && lingering === null,
+      isReplacement: situation !== null && state.replacedAtMs !== null && nowMs - state.replacedAtMs < REPLACED_MS,
       feedback: feedbackOf(moment),
       queue: situations.filter(({ key }) => key !== situation?.key),
       isQuiet: situations.every(one => isWaitedOn(state, one)),

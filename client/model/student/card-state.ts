@@ -18,6 +18,9 @@ export const LINGER_MS = 500
 /** The card says what the student did for this long after the node has done it. */
 export const FEEDBACK_MS = 1_500
 
+/** A card is marked as new for this long after it, or an empty card, took the place of an unanswered one. */
+export const REPLACED_MS = 3_000
+
 /** A field of an action that the student must fill in. */
 export type StudentFilledField = {
   name: string
@@ -89,6 +92,8 @@ export interface CardState {
   shown: Shown
   detour: Detour | null
   lastPress: Press | null
+  /** When the keys lost their meaning while the student was still deciding. Null from their next move on. */
+  replacedAtMs: number | null
 }
 
 /** The node's latest state. `isPressQueued` says whether it has yet to perform the last press. */
@@ -118,6 +123,7 @@ export const INITIAL_CARD_STATE: CardState = {
   shown: NOTHING_SHOWN,
   detour: null,
   lastPress: null,
+  replacedAtMs: null,
 }
 
 const waitIdOf = (situation: Situation): Json | undefined => waitActionFor(situation)['situation']
@@ -204,6 +210,17 @@ function updateRecords(before: CardState, nowMs: number): CardState {
   return withRecord(state, situation.key, { keyOrder: assignKeys(options, isNewQuestion ? [] : keyOrder).order })
 }
 
+/** Identifies what key 1 does. */
+const firstKeyOf = ({ shown: { situation }, records }: CardState): string =>
+  JSON.stringify(situation && [situation.key, records.get(situation.key)?.keyOrder[0]])
+
+/** Returns whether the student has yet to answer the card, and can be about to press one of its keys. */
+function isDeciding(state: CardState, nowMs: number): boolean {
+  const { situation } = state.shown
+  if (situation === null || state.isSelfPaced || isWaitedOn(state, situation)) return false
+  return pressWithin(state, FEEDBACK_MS, nowMs)?.card?.situation.key !== situation.key
+}
+
 function onUpdated(before: CardState, update: NodeUpdate, nowMs: number): CardState {
   const { seat, isSelfPaced, situations, isPressQueued } = update
   const { lastPress } = before
@@ -224,7 +241,10 @@ function onUpdated(before: CardState, update: NodeUpdate, nowMs: number): CardSt
   const isRevised = from !== null && to?.key === from.key && to.revision !== from.revision
   if (isRevised && !isSelfPaced && !isWaitedOn(before, from) && pressWithin(before, FEEDBACK_MS, nowMs) === null)
     state = withShown(state, { revised: { from, atMs: nowMs } })
-  return updateRecords(state, nowMs)
+  state = updateRecords(state, nowMs)
+  const hadKeys = from !== null && before.records.has(from.key)
+  const isReplaced = hadKeys && isDeciding(before, nowMs) && firstKeyOf(state) !== firstKeyOf(before)
+  return isReplaced ? { ...state, replacedAtMs: nowMs } : state
 }
 
 function onNextPicked(state: CardState): CardState {
@@ -232,7 +252,7 @@ function onNextPicked(state: CardState): CardState {
   const candidates = open.length > 0 ? open : state.situations
   const index = candidates.findIndex(({ key }) => key === state.shown.situation?.key)
   const next = candidates[(index + 1) % candidates.length] ?? null
-  return withShown(show({ ...state, detour: null, lastPress: null }, next), { isPicked: true })
+  return withShown(show({ ...state, detour: null, lastPress: null, replacedAtMs: null }, next), { isPicked: true })
 }
 
 function onSent(before: CardState, { action, label, rootId }: Move, nowMs: number): CardState {
@@ -246,7 +266,7 @@ function onSent(before: CardState, { action, label, rootId }: Move, nowMs: numbe
   else if (option !== undefined) state = withShown(state, { vanished: { option, index, slotCount: options.length } })
   if (card !== null)
     state = withRecord(state, card.situation.key, { choice: { optionId: card.optionId, isWait: isWait(action) } })
-  return withShown(state, { alert: null, revised: null })
+  return withShown({ ...state, replacedAtMs: null }, { alert: null, revised: null })
 }
 
 const withWait = (state: CardState, wait: PartialAction): CardState => ({

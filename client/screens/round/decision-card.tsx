@@ -55,6 +55,8 @@ export interface DecisionCardProps {
   rule?: string | undefined
   /** Shows a button that reveals the rule, in place of the rule. */
   isRuleFolded?: boolean
+  /** Marks the card as new, because its keys no longer do what the student may be about to press them for. */
+  isReplacement?: boolean
   /**
    * Replaces the rule: a warning or refusal (`alert`), what the student did (`done`), why that was a `mistake`, or a
    * `remark`. Screen readers announce it.
@@ -142,8 +144,9 @@ function CardReader({ spoken, note, ...props }: DecisionCardProps & { spoken: Sp
     const once = [...sentencesOf(note), ...hints].filter(sentence => sentence !== '' && !known.has(sentence))
     for (const sentence of once) known.add(sentence)
     const due = deadline && readSubject.current !== subject ? [texts.dueIn({ ms: deadline.leftMs })] : []
+    const isNew = props.isReplacement === true && readSubject.current !== subject
     readSubject.current = subject
-    return [...describeCard(spoken, board), ...due, ...once]
+    return [...(isNew ? [`${texts.card.replaced}.`] : []), ...describeCard(spoken, board), ...due, ...once]
   }
   const revision = revisionOfCard(spoken, board) + announcementKey(note)
   return <Reader subject={props.isSilent ? null : subject} revision={revision} getLines={getLines} />
@@ -181,6 +184,11 @@ export function DecisionCard(props: DecisionCardProps) {
   return (
     <section class="decision-card" aria-label={texts.decision} data-card={cardKey} data-ready={isReady || undefined}>
       <DeadlinePips deadline={deadline} />
+      {props.isReplacement && (
+        <p class="decision-replaced" key={`replaced ${cardKey}`} aria-hidden="true">
+          {texts.card.replaced}
+        </p>
+      )}
       <div class="decision-head" key={cardKey}>
         <span class="decision-glyph">{props.glyph}</span>
         <h2 class={lengthClassOf(facts)}>

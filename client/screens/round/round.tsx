@@ -166,6 +166,7 @@ const FAILED_CARD: DecisionCardView = {
   options: [],
   form: null,
   isRuleFolded: false,
+  isReplacement: false,
   feedback: null,
   queue: [],
   isQuiet: false,

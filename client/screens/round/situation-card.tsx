@@ -83,6 +83,7 @@ export function SituationCard(props: SituationCardProps) {
       revision={situation === null ? undefined : revisionOfSituation(situation)}
       rule={showsRule ? situation?.rule : undefined}
       isRuleFolded={card.isRuleFolded}
+      isReplacement={card.isReplacement && hasKeys}
       feedback={feedback ?? (isPromptBelowFacts ? { kind: 'remark', text: `**${prompt}**` } : null)}
       missingAnswers={missingAnswers}
       deadline={deadline}

@@ -6,7 +6,7 @@ import {
   SKIP_MARGIN_MS,
 } from '#client/model/student/card-controller.ts'
 import type { DecisionCardView } from '#client/model/student/card-controller.ts'
-import { LINGER_MS } from '#client/model/student/card-state.ts'
+import { LINGER_MS, REPLACED_MS } from '#client/model/student/card-state.ts'
 import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { PressVerdict } from '#shared/seat/visibility.ts'
@@ -52,6 +52,30 @@ describe('the situation on the card', () => {
     expect(student.run(clientRequest(2)).situation?.key).toBe('request 2')
     student.cards.showNext()
     expect(student.card().situation?.key).toBe('request 1')
+  })
+
+  test('is marked as new for a while if it replaces an unanswered one', () => {
+    const student = seatWithUnblocking('request 2')
+    expect(student.run(clientRequest(1)).isReplacement).toBe(false)
+    expect(student.run(clientRequest(2)).isReplacement).toBe(true)
+    student.page.nowMs += REPLACED_MS
+    expect(student.card().isReplacement).toBe(false)
+  })
+
+  test('is marked as new if it comes just after an unanswered one has gone', () => {
+    const student = seat()
+    expect(student.run(heartbeat, { afterMs: 13_000 }).situation).not.toBeNull()
+    expect(student.run(heartbeat).situation).toBeNull()
+    expect(student.run(clientRequest(1)).isReplacement).toBe(true)
+  })
+
+  test('is not marked as new after an answer, or if the student picks it', () => {
+    const student = seat()
+    student.run(requestVote('B', 1), clientRequest(1), clientRequest(2))
+    student.press('grant-vote')
+    expect(student.settle()).toMatchObject({ situation: { key: 'request 1' }, isReplacement: false })
+    student.cards.showNext()
+    expect(student.card()).toMatchObject({ situation: { key: 'request 2' }, isReplacement: false })
   })
 
   test('is one for all copies of a repeated message', () => {
