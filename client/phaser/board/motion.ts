@@ -1,6 +1,8 @@
 // Where the marks and packets of a board are at a given time. Positions are in the board's own px.
 
-import type { BoardSize, Point } from '#shared/sim/model/view/board.ts'
+import type { Board, BoardSize, Point } from '#shared/sim/model/view/board.ts'
+import { nodeRadius } from '#shared/sim/model/view/shapes.ts'
+import { clamp } from '#shared/util/arithmetic.ts'
 
 /** How long a mark takes to move or to fade. */
 export const TRANSITION_MS = 180
@@ -49,4 +51,22 @@ export function pointOnArc([x0, y0]: Point, [x1, y1]: Point, fraction: number, {
   const blend = (start: number, control: number, end: number): number =>
     rest * rest * start + 2 * rest * fraction * control + fraction * fraction * end
   return [blend(x0, controlX, x1), blend(y0, controlY, y1)]
+}
+
+/** Returns the place on its arc of a packet that has covered `progress` of the way from one node's rim to another's. */
+export function fractionBetweenRims(from: Point, to: Point, progress: number, clearancePx: number): number {
+  const rim = Math.min(0.5, clearancePx / Math.hypot(to[0] - from[0], to[1] - from[1]))
+  return rim + progress * (1 - 2 * rim)
+}
+
+/**
+ * Returns the opacity of a packet or its label. It fades near a node, and is 0 wherever its box would touch the letter,
+ * because several faint packets in one place would still hide that.
+ */
+export function alphaNearNodes(marks: Board['marks'], [x, y]: Point, [width, height]: Point, size: BoardSize): number {
+  const letterRadius = nodeRadius(size) / 2
+  const gaps = marks.flatMap(({ node, at }) =>
+    node === undefined ? [] : Math.max(Math.abs(at[0] - x) - width / 2, Math.abs(at[1] - y) - height / 2),
+  )
+  return clamp(Math.min(...gaps) / letterRadius - 1, 0, 1)
 }

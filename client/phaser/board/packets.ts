@@ -4,6 +4,7 @@
 import type Phaser from 'phaser'
 import { isolateDirection } from '#shared/i18n/direction.ts'
 import type { Board, BoardSize, Point } from '#shared/sim/model/view/board.ts'
+import { nodeRadius } from '#shared/sim/model/view/shapes.ts'
 import { showSprite } from '../layers/surface.ts'
 import type { Surface } from '../layers/surface.ts'
 import { progressOnBoard } from '../packet-motion.ts'
@@ -11,7 +12,7 @@ import { paintPacket } from '../paint-packet.ts'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
 import type { StagePacket } from '../scene.ts'
-import { pointOnArc } from './motion.ts'
+import { alphaNearNodes, fractionBetweenRims, pointOnArc } from './motion.ts'
 
 /** Above every mark. */
 const DEPTH = 10_000
@@ -24,8 +25,8 @@ const CLEARANCE_PX = 26
 /** How many packets of each kind carry their name. By then the student knows the shape, and names would be clutter. */
 const LABELLED_PER_KIND_MAX = 12
 
-/** The opacity of a packet over a node, through which the node's letter stays readable. */
-const OVER_NODE_ALPHA = 0.15
+/** The side of a square that holds any packet's outline, as a multiple of the packet's size. */
+const PACKET_EXTENT = 1.44
 
 const LABEL_FONT_PX = 13
 /** An upper estimate of the average width of a character. */
@@ -58,6 +59,7 @@ export interface PacketLayer {
 export function createPacketLayer(surface: Surface, size: BoardSize, scale: number): PacketLayer {
   const { phaserScene, palette } = surface
   const packetPx = Math.round(PACKET_PX[size.isCompact ? 'compact' : 'wide'] * scale)
+  const extentPx = PACKET_EXTENT * packetPx
   const trails = phaserScene.add.graphics().setDepth(DEPTH - 1)
   const images: Phaser.GameObjects.Image[] = []
   const textureKeys = new Set<string>()
@@ -77,11 +79,9 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
     return [x * scale, y * scale]
   }
 
-  /** Returns the opacity of a packet or label at a point in CSS pixels. It falls as the point nears a node. */
-  function alphaNearNodes(marks: Board['marks'], x: number, y: number): number {
-    const distances = marks.flatMap(({ node, at }) => (node ? Math.hypot(at[0] * scale - x, at[1] * scale - y) : []))
-    return Math.min(1, Math.max(OVER_NODE_ALPHA, (2 * Math.min(...distances)) / packetPx - 1.5))
-  }
+  /** Returns the opacity of a box, given its centre and its size in CSS pixels. */
+  const alphaAt = (marks: Board['marks'], [x, y]: Point, [width, height]: Point): number =>
+    alphaNearNodes(marks, [x / scale, y / scale], [width / scale, height / scale], size)
 
   /** Draws a line over the part of the arc that a packet has covered, and dots over the rest. */
   function drawTrail({ family }: StagePacket, from: Point, to: Point, fraction: number, alpha: number): void {
@@ -111,17 +111,18 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
       for (const packet of packets) {
         const progress = progressOnBoard(packet, nowMs, isReducedMotion)
         if (progress === null) continue
-        const { fraction, alpha } = progress
         const from = marks.find(({ node }) => node === packet.from)?.at
         const to = marks.find(({ node }) => node === packet.to)?.at
         if (!from || !to || from === to) continue
+        const { alpha } = progress
+        const fraction = fractionBetweenRims(from, to, progress.fraction, nodeRadius(size) + extentPx / scale / 2)
         const angle = packet.family === 'answer' && to[0] < from[0] ? Math.PI : 0
         const { family, hollow, label } = packet
         const [x, y] = pointAt(from, to, fraction)
         const shape = show(`packet ${family} ${hollow} ${angle}`, packetPx * 1.6, context =>
           paintPacket(context, packet, angle, packetPx, palette),
         )
-        shape.setAlpha(alpha * alphaNearNodes(marks, x, y)).setPosition(x, y)
+        shape.setAlpha(alpha * alphaAt(marks, [x, y], [extentPx, extentPx])).setPosition(x, y)
         visibleCount++
         if (!hasLabel && claimLabel(packet)) {
           hasLabel = true
@@ -130,7 +131,8 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
           )
           const marginPx = labelSpritePx(label) / 2
           const labelX = Math.min(size.width * scale - marginPx, Math.max(marginPx, x))
-          name.setAlpha(alpha * alphaNearNodes(marks, x, y - packetPx)).setPosition(labelX, y - packetPx)
+          const labelAlpha = alphaAt(marks, [labelX, y - packetPx], [label.length * CHARACTER_PX, LABEL_FONT_PX])
+          name.setAlpha(alpha * labelAlpha).setPosition(labelX, y - packetPx)
         }
         // Heartbeats are so frequent that their trails would cover the board.
         if (packet.fate === 'fades' && packet.family !== 'beat') drawTrail(packet, from, to, fraction, alpha)

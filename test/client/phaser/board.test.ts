@@ -2,10 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { rangeOf, targetAt, touchSize, valueAfterDrag, valueAfterKey } from '#client/phaser/board/gestures.ts'
 import type { Slider } from '#client/phaser/board/gestures.ts'
 import { fitBoard } from '#client/phaser/board/fit.ts'
+import { alphaNearNodes, fractionBetweenRims } from '#client/phaser/board/motion.ts'
 import { fadeInAlpha, fadeOutAlpha, moveTo, pointOnArc } from '#client/phaser/board/motion.ts'
 import { positionAt, restingAt, TRANSITION_MS } from '#client/phaser/board/motion.ts'
 import { fogDensityAt } from '#client/phaser/fog.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { nodeMark } from '#shared/sim/model/view/shapes.ts'
 
 describe('fitBoard', () => {
   test.each([
@@ -41,6 +43,24 @@ describe('the movement of a mark', () => {
     const redirected = moveTo(movement, [200, 40], 1_050)
     expect(positionAt(redirected, 1_050)[0]).toBe(x)
     expect(positionAt(redirected, 1_050 + TRANSITION_MS / 2)[0]).toBeCloseTo((x + 200) / 2)
+  })
+})
+
+describe('a packet near a node', () => {
+  const marks = [nodeMark('A', [100, 100], { size: WIDE_BOARD, names: {} }, { state: 'own' })]
+  const alphaAt = (x: number, width: number): number => alphaNearNodes(marks, [x, 100], [width, 20], WIDE_BOARD)
+
+  test('is invisible wherever it would touch the letter, and opaque outside the circle', () => {
+    expect([100, 115, 130, 142].map(x => alphaAt(x, 40))).toEqual([0, 0, 0, 1])
+  })
+
+  test('hides a long label whose centre is far from the node', () => {
+    expect(alphaAt(160, 120)).toBe(0)
+  })
+
+  test('starts and ends at the rims, or in the middle between close neighbours', () => {
+    expect([0, 1].map(progress => fractionBetweenRims([0, 0], [160, 0], progress, 40))).toEqual([0.25, 0.75])
+    expect([0, 1].map(progress => fractionBetweenRims([0, 0], [50, 0], progress, 40))).toEqual([0.5, 0.5])
   })
 })
 
