@@ -159,6 +159,34 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
     await page.context().setOffline(false)
   })
 
+  test('fit the last seconds of a round, and lose no screen to keys that are held past its end', async () => {
+    const mission = missions['heartbeat']!
+    const { recording } = playSoloRound(mission, { seed: 1, durationMs: 120_000, mistakePercent: 50 })
+    const page = await app.visit('/healthz')
+    await resumeSoloRound(page, mission, recording, 119_500)
+    await waitForCanvas(page)
+    await page.locator('.round-timer .is-ending').waitFor()
+    await forEachScreen(page, [LAPTOP_VIEWPORT, PHONE_VIEWPORT], async () =>
+      expect(await findLayoutProblems(page)).toEqual([]),
+    )
+    await page.locator('.play-resume').click()
+    await page.locator('.time-call').waitFor()
+    // Playwright marks every further press of a key that is down as a repeat.
+    const repeatKeys = async (): Promise<void> => {
+      for (const key of ['1', 'Enter', 'Space']) await page.keyboard.down(key)
+    }
+    await repeatKeys()
+    const screen = page.locator('.debrief-screen')
+    const step = await screen.getAttribute('data-step')
+    const headings = await screen.locator('h2').allTextContents()
+    await repeatKeys()
+    for (const key of ['1', 'Enter', 'Space']) await page.keyboard.up(key)
+    expect([await screen.getAttribute('data-step'), await screen.locator('h2').allTextContents()]).toEqual([
+      step,
+      headings,
+    ])
+  })
+
   test('have a form for an action that needs a number, cancelled by Escape and submitted by Enter', async () => {
     const { page, instructor, start } = await joinClass('heartbeat')
     await start()
