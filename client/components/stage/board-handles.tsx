@@ -1,7 +1,7 @@
 // The controls of a board: transparent DOM elements over the marks that have a handle. Every drag also works as two
 // taps, and with the keyboard.
 
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Board, BoardMark, BoardSize, Handle, PartialAction, Point } from '#shared/sim/model/view/board.ts'
 import { readKey } from '../../model/read-key.ts'
 import { rangeOf, targetAt, touchSize, valueAfterDrag, valueAfterKey } from '../../phaser/board/gestures.ts'
@@ -47,6 +47,47 @@ function buttonNameOf({ shapes }: BoardMark, { label, valueText }: Handle): stri
   const drawn = shapes.flatMap(shape => (shape.kind === 'text' ? [shape.text] : []))
   const value = valueText ?? drawn.filter(text => /\d/.test(text) && !label.includes(text)).join(', ')
   return value === '' ? label : `${label}: ${value}`
+}
+
+/** Shows a handle's note at its `noteAt`, or else below its mark and towards the middle of the board. */
+function HandleNote({ id, mark, handle, size, scale }: HandleProps<'act' | 'drag'> & { id: string }) {
+  const [x, y] = mark.at
+  const [width, height] = handle.size
+  const noteAt = handle.kind === 'act' ? handle.noteAt : undefined
+  const side = noteAt === undefined ? Math.round((2 * x) / size.width - 1) : 0
+  const [dx, dy] = noteAt ?? [(side * width) / 2, height / 2 + 0.75 * size.fontPxMin]
+  const style = {
+    left: `${(x + dx) * scale}px`,
+    top: `${(y + dy) * scale}px`,
+    translate: `${-50 * (side + 1)}% -50%`,
+    fontSize: `${size.fontPxMin * scale}px`,
+  }
+  return (
+    <span id={id} class="board-note" style={style} aria-hidden="true">
+      {handle.note}
+    </span>
+  )
+}
+
+function ActHandle(props: HandleProps<'act'>) {
+  const { mark, handle, scale } = props
+  const noteId = useId()
+  return (
+    <>
+      <button
+        type="button"
+        class="board-handle"
+        style={boxStyle(mark.at, handle.size, scale)}
+        aria-label={buttonNameOf(mark, handle)}
+        aria-describedby={handle.note && noteId}
+        onClick={() => {
+          props.onSelect(false)
+          props.onAction(handle.action)
+        }}
+      />
+      {handle.note !== undefined && <HandleNote {...props} id={noteId} />}
+    </>
+  )
 }
 
 interface DragCallbacks {
@@ -175,7 +216,9 @@ function knobSideAt({ size: [width] }: Slider, fromLeftPx: number): number {
   return fromLeftPx > width - KNOB_PX ? 1 : 0
 }
 
-function DragHandle({ mark, handle, board, size, scale, isSelected, onSelect, onAction }: HandleProps<'drag'>) {
+function DragHandle(props: HandleProps<'drag'>) {
+  const { mark, handle, board, size, scale, isSelected, onSelect, onAction } = props
+  const noteId = useId()
   const [ghostAt, setGhostAt] = useState<Point | null>(null)
   const button = useRef<HTMLButtonElement>(null)
   const firstTarget = useRef<HTMLButtonElement>(null)
@@ -204,6 +247,7 @@ function DragHandle({ mark, handle, board, size, scale, isSelected, onSelect, on
   useLayoutEffect(() => {
     if (isSelected) firstTarget.current?.focus()
   }, [isSelected])
+  const isHeld = isSelected || ghostAt !== null
   const hoveredKey = ghostAt && targetAt(dropAreas, ghostAt)?.key
   return (
     <>
@@ -216,7 +260,8 @@ function DragHandle({ mark, handle, board, size, scale, isSelected, onSelect, on
         aria-expanded={isSelected}
         {...drag}
       />
-      {(isSelected || ghostAt !== null) &&
+      {isHeld && handle.note !== undefined && <HandleNote {...props} id={noteId} />}
+      {isHeld &&
         targets.map((target, index) => (
           <button
             type="button"
@@ -225,6 +270,7 @@ function DragHandle({ mark, handle, board, size, scale, isSelected, onSelect, on
             class={`board-target${target.key === hoveredKey ? ' is-hovered' : ''}`}
             style={boxStyle(target.at, handle.size, scale)}
             aria-label={target.label}
+            aria-describedby={handle.note && noteId}
             onClick={() => {
               button.current?.focus()
               finish(target.action)
@@ -244,7 +290,7 @@ function DragHandle({ mark, handle, board, size, scale, isSelected, onSelect, on
 
 /** Renders the controls of a board. Escape cancels a half-finished move, or else undoes the exploring. */
 export function BoardHandles(props: BoardHandlesProps) {
-  const { board, scale, explored, onExplore, onAction } = props
+  const { board, scale, explored, onExplore } = props
   const [selectedKey, setSelectedKey] = useState<string | null>(null)
   const hasSelection = board.marks.some(({ key, handle }) => key === selectedKey && handle !== undefined)
   useEffect(() => {
@@ -257,6 +303,7 @@ export function BoardHandles(props: BoardHandlesProps) {
     const onSelect = (isSelected: boolean): void => setSelectedKey(isSelected ? key : null)
     const common = { ...props, mark, isSelected: key === selectedKey, onSelect }
     if (handle.kind === 'slide') return <SliderHandle key={key} {...common} handle={handle} />
+    if (handle.kind === 'act') return <ActHandle key={key} {...common} handle={handle} />
     if (handle.kind === 'drag') return <DragHandle key={key} {...common} handle={handle} />
     return (
       <button
@@ -265,11 +312,10 @@ export function BoardHandles(props: BoardHandlesProps) {
         class="board-handle"
         style={boxStyle(at, handle.size, scale)}
         aria-label={buttonNameOf(mark, handle)}
-        aria-pressed={handle.kind === 'explore' ? handle.isPressed : undefined}
+        aria-pressed={handle.isPressed}
         onClick={() => {
           setSelectedKey(null)
-          if (handle.kind === 'act') onAction(handle.action)
-          else onExplore(others => ({ ...others, ...handle.values }))
+          onExplore(others => ({ ...others, ...handle.values }))
         }}
       />
     )

@@ -15,6 +15,7 @@ import { LiveBoard } from '../../components/stage/live-board.tsx'
 import { formatShareServed, formatVerdict } from '#shared/describe/results.ts'
 import type { LobbyView } from '../../room/lobby-view.ts'
 import { digitOf, readKey, shortcutOf } from '../../model/read-key.ts'
+import { guardShortcuts } from '../../model/student/board-shortcuts.ts'
 import type { DecisionCardController, DecisionCardView } from '../../model/student/card-controller.ts'
 import { SKIP_KEY, WAIT_KEY } from '../../model/student/option-keys.ts'
 import { formatPlayer, playerNames, withPlayerNames } from '../../model/student/player-names.ts'
@@ -246,6 +247,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isOver = false, ...pro
       isUnguided: !showsRule,
     })
 
+  const situations = card.boardSituation === null ? card.queue : [card.boardSituation, ...card.queue]
   const lastFrame = useMemo(
     () => (isOver ? { packets: student.round.packets(), atMs: student.round.displayTimeMs() } : null),
     [isOver],
@@ -348,7 +350,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isOver = false, ...pro
           <CrashedOverlay game={game} speed={lobby.paused ? 0 : lobby.speed} willRestart={!isOver} />
         ) : (
           <LiveBoard
-            draw={draw}
+            draw={(size, explored) => guardShortcuts(draw(size, explored), seat, situations)}
             resetKey={card.situation?.key ?? ''}
             packets={() => lastFrame?.packets ?? student.round.packets()}
             nowMs={() => lastFrame?.atMs ?? student.round.displayTimeMs()}

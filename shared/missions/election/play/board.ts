@@ -2,7 +2,7 @@
 
 import type { PlayText } from '#text/missions/election'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
+import type { Board, BoardMark, BoardSize, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   circle,
@@ -33,7 +33,7 @@ const SEAT_GAP = 0.004
 const UNKNOWN: Paint = { fill: 'dots', stroke: 'ink-3', strokeWidth: 1.5 }
 
 const WIDE_LAYOUT = {
-  terms: { left: 110, right: 1256, y: 50, height: 42, nextWidth: 120 },
+  terms: { left: 110, right: 1256, y: 50, height: 42, nextWidth: 230 },
   centre: [366, 424] as Point,
   innerRadius: 136,
   outerRadius: 262,
@@ -44,7 +44,7 @@ const WIDE_LAYOUT = {
   client: { at: [660, 470] as Point, sizePx: 40 },
 }
 const COMPACT_LAYOUT: typeof WIDE_LAYOUT = {
-  terms: { left: 4, right: 386, y: 16, height: 26, nextWidth: 48 },
+  terms: { left: 4, right: 386, y: 16, height: 26, nextWidth: 136 },
   centre: [195, 160] as Point,
   innerRadius: 58,
   outerRadius: 112,
@@ -75,7 +75,8 @@ function chevron(width: number, height: number, paint: Paint): Shape {
 function termMarks(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
   const { left, right, y, height, nextWidth } = layoutOf(size).terms
   const current = self.disk.term
-  const count = clamp(current, 1, VISIBLE_TERMS_MAX)
+  // On the compact board, the button takes the room of one term.
+  const count = clamp(current, 1, VISIBLE_TERMS_MAX - Number(size.isCompact && !isLeader(self)))
   const width = (right - left - (isLeader(self) ? 0 : nextWidth)) / count
   const fontPx = size.isCompact ? 13 : 20
   const terms = Array.from({ length: count }, (_, column) => {
@@ -106,15 +107,21 @@ function termMarks(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
     )
   })
   if (isLeader(self)) return terms
+  // The compact board has no room below the button, which therefore has a second line for the page's note.
+  const [nextHeight, labelY] = size.isCompact ? [32, -7] : [height, 0]
   const next = mark(
     `term ${current + 1}`,
     [right - nextWidth / 2, y],
-    [chevron(nextWidth, height, { stroke: 'ink-2', dash: 'dashed' }), text(ORIGIN, `+`, strong(fontPx + 4, 'ink-2'))],
+    [
+      chevron(nextWidth, nextHeight, { stroke: 'ink-2', dash: 'dashed' }),
+      text([0, labelY], t.startElection, strong(fontPx, 'ink-2')),
+    ],
     {
       kind: 'act',
       label: t.startTerm({ term: current + 1 }),
-      size: [nextWidth, height],
+      size: [nextWidth, nextHeight],
       action: { kind: 'start-election' },
+      noteAt: [0, size.isCompact ? 7 : 34],
     },
   )
   return [...terms, next]
@@ -179,17 +186,13 @@ function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
       ack === undefined || hasVoted
         ? [label]
         : [text([0, -17], id, strong(letterPx - 10)), text([0, 17], t.ackAge(ack), strong(letterPx - 14))]
-    const handle: Handle | undefined =
-      isCandidate(self) && !hasVoted
-        ? { kind: 'act', label: t.askAgain, size: [44, 44], action: { kind: 'resend-request-vote' } }
-        : undefined
     return [
       mark(`seat ${seat}`, centre, [
         wedge(turnOf(seat) + SEAT_GAP, turnOf(seat + 1) - SEAT_GAP, innerRadius, outerRadius, paint),
       ]),
       // The compact timeline has no room for the nodes, so they sit in their seats.
       ...(size.isCompact ? [nodeMark(id, at, { size, names: {} }, { state: nodeStateOf(self, id) })] : []),
-      mark(`voter ${id}`, at, size.isCompact ? [] : labels, handle),
+      mark(`voter ${id}`, at, size.isCompact ? [] : labels),
     ]
   })
   const turn = turnOf(majority(self))

@@ -3,7 +3,7 @@
 import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
-import type { Board, BoardMark, BoardSize, Handle, PartialAction } from '../../../sim/model/view/board.ts'
+import type { Board, BoardMark, BoardSize, Handle, PartialAction, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { mark, text, textMark } from '../../../sim/model/view/shapes.ts'
 import { silenceLimitMs, timeoutMsFor } from '../protocol.ts'
@@ -11,7 +11,7 @@ import type { HeartbeatTypes, Self } from '../state.ts'
 import { heartbeatOnCard, isOverdue, peerOf, wholeSeconds } from './cards.ts'
 import { layoutOf } from './layout.ts'
 import type { Layout } from './layout.ts'
-import { drawTimeout, drawStrips } from './strips.ts'
+import { drawTimeout, drawStrips, pill } from './strips.ts'
 
 type Context = BoardContext<HeartbeatTypes>
 
@@ -31,26 +31,34 @@ function withDrawnTimeouts(self: Self, focus: NodeId | null): Self {
   return { ...self, disk: { ...self.disk, manualTimeoutsMs } }
 }
 
-/** Returns what touching a node does: it answers the question about a peer, or sets our own heartbeat interval. */
+/** Returns what touching a node does: it answers the question about a peer. */
 function handleOf(self: Self, node: NodeId, t: PlayText): Handle | undefined {
   const act = (label: string, action: PartialAction): Handle => ({ kind: 'act', label, action, size: [44, 44] })
-  if (node === self.id) return act(t.board.setInterval, { kind: 'set-interval' })
+  if (node === self.id) return undefined
   if (isOverdue(self, node)) return act(t.cards.suspect({ peer: node }), { kind: 'suspect', peer: node })
   const heartbeat = heartbeatOnCard(self, node)
   return heartbeat && act(t.cards.trust({ peer: node }), { kind: 'trust', message: heartbeat.n })
 }
 
-/** Draws the strips' title, unless the timeout line would cross it, and our own heartbeat interval. */
-function drawCaptions(self: Self, layout: Layout, size: BoardSize, t: PlayText): BoardMark[] {
-  const { left, top, labelPx, nodeX, ownY } = layout
+/** Draws the strips' title, unless the timeout line would cross it. */
+function drawTitle(self: Self, layout: Layout, t: PlayText): BoardMark[] {
+  const { left, top, labelPx } = layout
   const title = t.board.heartbeats
   const hasRoom = left + estimateTextWidth(title, labelPx) < layout.xOf(longestTimeoutMs(self))
-  const font = { sizePx: labelPx, anchor: 'start' } as const
-  const interval = t.board.interval({ seconds: wholeSeconds(self.disk.heartbeatIntervalMs) })
-  return [
-    ...(hasRoom ? [textMark('title', [left, top - labelPx / 1.8], title, font)] : []),
-    ...(size.isCompact ? [] : [textMark('interval', [nodeX + 28, ownY + 28], interval, font)]),
-  ]
+  return hasRoom ? [textMark('title', [left, top - labelPx / 1.8], title, { sizePx: labelPx, anchor: 'start' })] : []
+}
+
+/** Draws our own heartbeat interval beside our node, as the button that changes it. */
+function drawInterval(self: Self, { labelPx, ownX, ownY }: Layout, size: BoardSize, t: PlayText): BoardMark {
+  const label = t.board.interval({ seconds: wholeSeconds(self.disk.heartbeatIntervalMs) })
+  const width = estimateTextWidth(label, labelPx) + labelPx
+  const at: Point = size.isCompact ? [ownX - 20 - width / 2, 11] : [ownX + 24 + width / 2, ownY + 30]
+  return mark('interval', at, pill(label, labelPx, 'ground', 'ink-2', 'accent-ink'), {
+    kind: 'act',
+    label: t.board.setInterval,
+    size: [width, 1.55 * labelPx],
+    action: { kind: 'set-interval' },
+  })
 }
 
 export function drawBoard(actual: Self, context: Context, t: PlayText): Board {
@@ -67,7 +75,7 @@ export function drawBoard(actual: Self, context: Context, t: PlayText): Board {
   return {
     summary: strips.summary,
     decidingFacts: strips.decidingFacts,
-    marks: [...drawCaptions(self, layout, size, t), ...strips.marks.map(withHandle)],
+    marks: [...drawTitle(self, layout, t), drawInterval(self, layout, size, t), ...strips.marks.map(withHandle)],
   }
 }
 

@@ -50,7 +50,7 @@ function arrivalTimesOf(self: Self, peer: NodeId): ClockMs[] {
   return [...new Set([lastHeardAtMs, ...gapsMs.toReversed().map(gapMs => (atMs -= gapMs))])].toReversed()
 }
 
-function pill(content: string, sizePx: number, fill: BoardColor, ink: BoardColor, stroke?: BoardColor): Shape[] {
+export function pill(content: string, sizePx: number, fill: BoardColor, ink: BoardColor, stroke?: BoardColor): Shape[] {
   const width = estimateTextWidth(content, sizePx) + sizePx
   const paint = { fill, ...(stroke && { stroke, strokeWidth: 1.5 }) }
   return [centredRect(width, sizePx * 1.55, paint, stroke ? sizePx : 3), text([0, 0], content, strong(sizePx, ink))]

@@ -131,7 +131,7 @@ function drawNodes(self: Self, context: Context, t: BoardText): BoardMark[] {
 /** Draws the button for an extra poll. While replies may still be on their way, the last poll's state replaces it. */
 function drawPollButton(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
   const { memory, clockMs } = self
-  const [width, height] = size.isCompact ? [92, 34] : [152, 40]
+  const [width, height] = size.isCompact ? [92, 34] : [196, 46]
   const at: Point = size.isCompact ? [338, 228] : [WIDE_ROW.lastX - WIDE_ROW.pitch / 2, WIDE_ROW.y + 54]
   const last = memory.polls.at(-1)
   if (last !== undefined && clockMs - last.sentAtMs < replyWithinMs(self)) {
@@ -140,9 +140,17 @@ function drawPollButton(self: Self, size: BoardSize, t: BoardText): BoardMark[] 
   }
   const shapes = [
     centredRect(width, height, { fill: 'ground', stroke: 'accent', strokeWidth: 2.5 }, height / 2),
-    text([0, 0], t.poll, strong(size.fontPxMin, 'accent-ink')),
+    text([0, size.isCompact ? 0 : -10], t.poll, strong(size.fontPxMin, 'accent-ink')),
   ]
-  return [mark('poll', at, shapes, { kind: 'act', label: t.pollLabel, size: [width, 44], action: { kind: 'poll' } })]
+  return [
+    mark('poll', at, shapes, {
+      kind: 'act',
+      label: t.pollLabel,
+      size: [width, height],
+      action: { kind: 'poll' },
+      noteAt: size.isCompact ? [-12, 25] : [0, 9],
+    }),
+  ]
 }
 
 /** Draws the board around any timeline. The coach uses it to show what could happen. */

@@ -95,29 +95,36 @@ export type Handle = {
   valueText?: string
   /** The size of the touch area, which is centred on the mark's `at`. The page enlarges it to at least 44 px. */
   size: readonly [width: number, height: number]
-} & (
-  | { kind: 'act'; action: PartialAction }
-  /** Sets these entries of `BoardContext.explored`. `isPressed` is the state of a handle that is on or off. */
-  | { kind: 'explore'; values: { readonly [name: string]: number }; isPressed?: boolean }
+  /** The page sets this, to say that a move can cost points. */
+  note?: string
+} &
   /**
-   * A horizontal slider. While it moves, `BoardContext.explored[name]` holds its value, and the mission draws the mark
-   * at the matching place. With `sets`, releasing the slider performs that action with the value in that field, and the
-   * entry of `explored` is then removed.
+   * It exists only while a card offers its action, unless it opens a form or has a `noteAt`. Give that only to a
+   * labelled button: it is the centre of the room for its `note`, relative to the mark.
    */
-  | {
-      kind: 'slide'
-      name: string
-      value: number
-      valueText: string
-      min: number
-      max: number
-      step: number
-      pxPerStep: number
-      sets?: { action: PartialAction; field: string }
-    }
-  /** Can be dragged onto one of the marks in `targets`, or tapped before it. */
-  | { kind: 'drag'; targets: readonly { key: string; label: string; action: PartialAction }[] }
-)
+  (
+    | { kind: 'act'; action: PartialAction; noteAt?: Point }
+    /** Sets these entries of `BoardContext.explored`. `isPressed` is the state of a handle that is on or off. */
+    | { kind: 'explore'; values: { readonly [name: string]: number }; isPressed?: boolean }
+    /**
+     * A horizontal slider. While it moves, `BoardContext.explored[name]` holds its value, and the mission draws the mark
+     * at the matching place. With `sets`, releasing the slider performs that action with the value in that field, and the
+     * entry of `explored` is then removed.
+     */
+    | {
+        kind: 'slide'
+        name: string
+        value: number
+        valueText: string
+        min: number
+        max: number
+        step: number
+        pxPerStep: number
+        sets?: { action: PartialAction; field: string }
+      }
+    /** Can be dragged onto one of the marks in `targets`, or tapped before it. */
+    | { kind: 'drag'; targets: readonly { key: string; label: string; action: PartialAction }[] }
+  )
 
 /**
  * One object on a board. When its `at` changes, it moves there. When its shapes change, they fade into the new ones.
