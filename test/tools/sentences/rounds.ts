@@ -289,7 +289,8 @@ async function printRound(round: Round, seed: number): Promise<string[]> {
   const { mission, recording, facts } = round
   const { nodes, settings } = recording.header
   const name = `${mission.id}/${seed}`
-  const debriefs = debriefsOf(mission, recording).filter(({ firstReview }) => firstReview !== null)
+  const everyDebrief = debriefsOf(mission, recording)
+  const debriefs = everyDebrief.filter(({ firstReview }) => firstReview !== null)
   const chosen = new Set([0, 1].flatMap(offset => debriefs[(seed + offset) % debriefs.length] ?? []))
   const replayed = replayOf(mission, recording)
   const { incidents } = replayed.evaluation!
@@ -309,6 +310,9 @@ async function printRound(round: Round, seed: number): Promise<string[]> {
       `\n--- TEXT ${name}/debrief-${debrief.node}, read by the student at ${debrief.node}`,
       ...printDebrief(round, debrief, debrief.firstReview!),
     ]),
+    ...everyDebrief.flatMap(({ node, contributions }) =>
+      contributions.map(({ atMs, describe }) => `--- TEXT ${name}/needed-${node}, ${formatClock(atMs)}: ${describe()}`),
+    ),
     '',
     ...faultRowsOf(replayed).flatMap(row => {
       const [text, ...evidence] = printRow(round, row, harmful)
