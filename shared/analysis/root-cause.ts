@@ -132,8 +132,10 @@ export class RootCauseFinder {
   ): Omit<TracedViolation, 'effect'> {
     if (isExcused(violation)) return { blamed: null, suspects: [] }
     const witness = this.#witnessOf(violation)
+    const latest = witness.reduce((max, { n }) => Math.max(max, n), -1)
     const candidates = wrongMoves
       .filter(({ mistake }) => mistake.severity === 'unsafe' || !isUnsafe(violation))
+      .filter(({ move }) => move.n <= latest)
       .filter(({ move, mistake }) => this.#mission.scoring.couldCause(move, violation, this.#facts, mistake))
       .filter(({ move }) => witness.some(({ n }) => this.#precedes(move, n)))
     const wrongMove =

@@ -70,10 +70,11 @@ function* findRepeated(
     if (fork.facts.length === 0) for (const fact of [...trace.facts.slice(0, facts[0]?.n), ...facts]) fork.onFact(fact)
     return fork
   }
+  const forkHarms = facts.filter(
+    ({ kind, atMs }) => (kind === 'violated' || kind === 'complained') && atMs >= plan.atMs,
+  )
   return harms.filter(harm =>
-    facts.some(
-      fact => fact.atMs >= plan.atMs && fact.atMs <= horizonOf(round, harm) && repeatsHarm(forked, harm, fact, getFork),
-    ),
+    forkHarms.some(fact => fact.atMs <= horizonOf(round, harm) && repeatsHarm(forked, harm, fact, getFork)),
   )
 }
 

@@ -119,5 +119,7 @@ export function repeatsHarm(
     )
   if (fact.kind !== 'violated' || fact.invariant !== harm.invariant) return false
   if (fact.severity === 'liveness' && fact.values['node'] !== harm.values['node']) return false
-  return subjectsOverlap(incident.subject, subjectOf(mission, getFork(), fact))
+  if (incident.subject === null) return true
+  const named = mission.scoring.subjectOf?.({ fact, mistake: null, operation: undefined, message: undefined })
+  return subjectsOverlap(incident.subject, named ?? subjectOf(mission, getFork(), fact))
 }

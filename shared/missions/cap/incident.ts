@@ -2,6 +2,8 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
+import type { FactNo } from '../../sim/model/types.ts'
+import { factsOfKind, indexFacts } from '../kit/fact-index.ts'
 import {
   lastPerLink,
   ownRequestOf,
@@ -62,10 +64,17 @@ export function topicOf(incident: CapIncident): 'share' | 'balance' | 'chat' {
     : 'share'
 }
 
+const sentForRequest = indexFacts<CapFact>(fact =>
+  fact.kind === 'sent' && 'request' in fact.body
+    ? `${'ledgers' in fact.body ? fact.to : fact.node} ${fact.body.request}`
+    : null,
+)
+const gossipTo = indexFacts<CapFact>(fact => (fact.kind === 'sent' && fact.body.kind === 'gossip' ? fact.to : null))
+const statesAtNode = indexFacts<CapFact>(({ kind, node }) => (kind === 'stored' || kind === 'delivered' ? node : null))
+
 /** Returns the states that a node had stored or received before a fact of its own. */
 const statesBefore = (facts: readonly CapFact[], { node, n }: CapFact): ReplicaState[] =>
-  facts.slice(0, n).flatMap((fact): ReplicaState[] => {
-    if (fact.node !== node) return []
+  statesAtNode(facts, node, n).flatMap((fact): ReplicaState[] => {
     if (fact.kind === 'stored') return [fact.disk]
     return fact.kind === 'delivered' && 'ledgers' in fact.body ? [fact.body] : []
   })
@@ -83,15 +92,14 @@ export function updatesOf(incident: CapIncident): Update[] {
   const { facts, decision, mistake, complaint } = incident
   const orphan = findOrphan(incident)
   if (orphan !== undefined)
-    return facts
+    return factsOfKind(facts, 'requested')
       .filter(fact => fact.kind === 'requested')
       .filter(({ operation }) => operation.kind === 'post' && [orphan.parent, orphan.id].includes(operation.post.id))
       .map(fact => replyTo(facts, fact))
       .filter(isUpdate)
   const request = ownRequestOf(incident)
   if (request?.operation.kind !== 'balance' || mistake?.severity === 'wasteful') return []
-  const changes = facts
-    .slice(0, decision.n)
+  const changes = factsOfKind(facts, 'replied', decision.n)
     .filter(isUpdate)
     .filter(({ reply }) => reply.kind !== 'posted')
   const deposit = changes.findLast(({ client }) => client === complaint?.client)
@@ -99,7 +107,7 @@ export function updatesOf(incident: CapIncident): Update[] {
   if (deposit !== undefined) return changes.filter(({ node, atMs }) => node === deposit.node && atMs === deposit.atMs)
   const states = statesBefore(facts, decision)
   const missed = changes.filter(
-    ({ node, reply }) => !states.some(({ ledgers }) => ledgerOf(ledgers, node).version >= reply.entry),
+    ({ node, reply }) => states.findLast(({ ledgers }) => ledgerOf(ledgers, node).version >= reply.entry) === undefined,
   )
   // A linearizable read may miss a concurrent change, but none that was complete when it began.
   const complete = missed.filter(({ n }) => n < request.n)
@@ -107,11 +115,12 @@ export function updatesOf(incident: CapIncident): Update[] {
 }
 
 /** Returns the requests for loans that a node sent for a client, or its last query for ledgers, with the answers. */
-export function queriesOf(facts: readonly CapFact[], { node, local }: Pick<Reply, 'node' | 'local'>): Sent[] {
-  const queries = sentIn(facts).filter(
-    ({ body, node: from, to }) =>
-      'request' in body && body.request === local && ('ledgers' in body ? to : from) === node,
-  )
+export function queriesOf(
+  facts: readonly CapFact[],
+  { node, local }: Pick<Reply, 'node' | 'local'>,
+  end?: FactNo,
+): Sent[] {
+  const queries = sentIn(sentForRequest(facts, `${node} ${local}`, end))
   const attempt = Math.max(...queries.map(({ body }) => ('attempt' in body ? body.attempt : 0)))
   return queries.filter(({ body }) => !('attempt' in body) || body.attempt === attempt)
 }
@@ -119,18 +128,16 @@ export function queriesOf(facts: readonly CapFact[], { node, local }: Pick<Reply
 /** Returns the queries for the decision's request that preceded it. */
 export function ownQueriesOf(incident: CapIncident): Sent[] {
   const request = ownRequestOf(incident)
-  return request === undefined ? [] : queriesOf(pastOfDecision(incident), request)
+  return request === undefined ? [] : queriesOf(incident.facts, request, pastOfDecision(incident).length)
 }
 
 const carries = (body: Sent['body'], { node, reply }: Update): boolean =>
   'ledgers' in body && ledgerOf(body.ledgers, node).version >= reply.entry
 
 const gossipOf = ({ facts, node, decision }: CapIncident, update: Update): Sent[] =>
-  transmissionsOf<CapTypes>(
-    facts.slice(0, decision.n),
-    [update.node, node],
-    body => body.kind === 'gossip' && carries(body, update),
-  )
+  transmissionsOf<CapTypes>(facts, [update.node, node], body => body.kind === 'gossip' && carries(body, update), {
+    end: decision.n,
+  })
 
 /**
  * Returns the messages that would have brought, or asked for, the first update that the node lacked. Another peer's
@@ -153,9 +160,7 @@ export function involvedFacts(incident: CapIncident, defaults: readonly CapFact[
   const loans = sentIn(defaults).filter(({ body, n }) => body.kind.endsWith('loan') && n > decision.n)
   // Whether a node can borrow depends on the peers that it still hears from.
   const isAboutLenders = topicOf(incident) === 'share' && request !== null && mistake?.severity !== 'unsafe'
-  const news = sentIn(isAboutLenders ? facts.slice(0, decision.n) : []).filter(
-    ({ to, body }) => to === node && body.kind === 'gossip',
-  )
+  const news = isAboutLenders ? sentIn(gossipTo(facts, node, decision.n)) : []
   return [
     decision,
     ...ownQueriesOf(incident),

@@ -3,7 +3,9 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
+import { indexFacts } from '../kit/fact-index.ts'
 import { factsBefore, ownRequestOf, transmissionsOf } from '../kit/incident-messages.ts'
+import type { FactSpan } from '../kit/incident-messages.ts'
 import { covers, includesTag, isSameTag, tagName } from './or-set.ts'
 import type { ItemState } from './or-set.ts'
 import { GROCERIES } from './state.ts'
@@ -12,6 +14,11 @@ import type { CrdtFactTypes, CrdtTypes, Message, OwnAdd, Question } from './stat
 export type CrdtFact = Fact<CrdtTypes>
 export type CrdtIncident = IncidentContext<CrdtTypes>
 type Reply = FactOf<'replied', CrdtTypes>
+
+const arrivalsOfItem = indexFacts<CrdtFact>(fact =>
+  fact.kind === 'delivered' ? `${fact.node} ${fact.body.item}` : null,
+)
+const repliesOfKind = indexFacts<CrdtFact>(fact => (fact.kind === 'replied' ? fact.reply.kind : null))
 
 const isMove = (fact: CrdtFact): fact is FactOf<'acted', CrdtFactTypes> => fact.kind === 'acted'
 
@@ -31,7 +38,7 @@ export function addOf(incident: CrdtIncident): OwnAdd | undefined {
   if (isMove(decision) && 'tag' in decision.action) return decision.action
   const operation = ownRequestOf(incident)?.operation
   if (operation?.kind === 'read-own') return operation
-  const sale = [...witness, ...facts.slice(0, decision.n)]
+  const sale = [...witness, ...repliesOfKind(facts, 'booked', decision.n)]
     .filter(fact => fact.kind === 'replied')
     .find(({ reply }) => reply.kind === 'booked')
   if (sale?.reply.kind === 'booked') return { item: 'booking', tag: sale.reply.tag }
@@ -57,10 +64,11 @@ export function missedMessages(incident: CrdtIncident): CrdtFact[] {
   const add = addOf(incident)
   const to = incident.witness.at(-1)?.node ?? null
   if (add === undefined) return []
-  const past = incident.facts.slice(0, incident.decision.n)
+  const { facts, decision } = incident
   const carries = ({ item, state }: Message): boolean => item === add.item && covers(state.seen, add.tag)
-  if (past.some(fact => fact.kind === 'delivered' && fact.node === to && carries(fact.body))) return []
-  return transmissionsOf<CrdtTypes>(past, [add.tag.origin, to], carries)
+  const arrivals = arrivalsOfItem(facts, `${to} ${add.item}`, decision.n)
+  if (arrivals.some(fact => fact.kind === 'delivered' && carries(fact.body))) return []
+  return transmissionsOf<CrdtTypes>(facts, [add.tag.origin, to], carries, { end: decision.n })
 }
 
 /**
@@ -89,17 +97,15 @@ export function involvedFacts(incident: CrdtIncident): readonly CrdtFact[] {
   const { item, tag } = add
   const harmed = witness.at(-1)?.node ?? null
   const node = incident.node ?? harmed
-  const past = facts.slice(0, decision.n)
+  const past = { end: decision.n }
   const question = questionOf(decision)
   const isDeleted = ({ seen, tags }: ItemState): boolean => covers(seen, tag) && !includesTag(tags, tag)
   const isHeld = ({ tags }: ItemState): boolean => includesTag(tags, tag)
-  const statesOn = (span: readonly CrdtFact[], from: NodeId | null, to: NodeId | null, matches: typeof isHeld) =>
-    transmissionsOf<CrdtTypes>(span, [from, to], body => body.item === item && matches(body.state))
+  const statesOn = (span: FactSpan, from: NodeId | null, to: NodeId | null, matches: typeof isHeld) =>
+    transmissionsOf<CrdtTypes>(facts, [from, to], body => body.item === item && matches(body.state), span)
   const raisesQuestion = (state: ItemState): boolean =>
     question?.holder === 'other' ? isHeld(state) : !isHeld(state) && isDeleted(state) === question?.isSeen
-  const arrivals = past
-    .filter(fact => fact.kind === 'delivered')
-    .filter(fact => fact.node === node && fact.body.item === item)
+  const arrivals = arrivalsOfItem(facts, `${node} ${item}`, decision.n).filter(fact => fact.kind === 'delivered')
   const merged =
     question === undefined
       ? arrivals.find(({ body }) => covers(body.state.seen, tag))
@@ -108,11 +114,11 @@ export function involvedFacts(incident: CrdtIncident): readonly CrdtFact[] {
   const newsOf = (update: Reply, to: NodeId | null, span = past) =>
     statesOn(span, update.node, to, update.reply.kind === 'removed' ? isDeleted : isHeld)
   const news = updates.slice(0, 1).flatMap(update => [question?.from ?? null, node].flatMap(to => newsOf(update, to)))
-  const sequel = facts.slice(decision.n, (violation ?? decision).n)
+  const sequel = { start: decision.n, end: (violation ?? decision).n }
   const spread = statesOn(sequel, node, harmed, question?.isSeen ? isHeld : isDeleted)
   // Divergence compares two replicas, so the update must be seen to reach both.
   const compared = witness
     .filter(fact => fact.kind === 'stored' && fact.node !== node)
-    .flatMap(fact => updates.slice(0, 1).flatMap(update => newsOf(update, fact.node, facts.slice(0, fact.n))))
+    .flatMap(fact => updates.slice(0, 1).flatMap(update => newsOf(update, fact.node, { end: fact.n })))
   return [decision, ...witness, ...news, ...compared, ...(merged ? [merged] : []), ...updates, ...spread]
 }

@@ -3,12 +3,15 @@
 
 import { exercisedByActions, sortWitness } from '../../invariants/common/extractors.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import { NODE_IDS } from '../../sim/model/types.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
+import { partitionPoint } from '../../util/collections.ts'
 import { defineInvariant } from '../kit/checks.ts'
+import { indexFacts } from '../kit/fact-index.ts'
 import { covers, haveSameTags, includesTag, isSameVector, latestAdds, tagName } from './or-set.ts'
 import type { ItemState, Tag } from './or-set.ts'
 import { itemsOf, stateOf } from './state.ts'
-import type { CrdtFactTypes, CrdtTypes, Disk, OwnAdd } from './state.ts'
+import type { CrdtFactTypes, CrdtTypes, Disk, Item, OwnAdd } from './state.ts'
 
 /** Returns an add that has reached a replica and that no remove there had observed, if there is one. */
 export const findSurvivingAdd = ({ seen, observedByRemoves }: ItemState): Tag | undefined =>
@@ -113,13 +116,22 @@ export const invariants = {
   'one-booking': oneBooking,
 }
 
+const statesSent = indexFacts<Fact<CrdtTypes>>(fact => (fact.kind === 'sent' ? `${fact.node} ${fact.body.item}` : null))
+
+/** Returns the first state that was sent after seeing an add. A node never forgets an add that it has sent. */
+function findAnnouncement(facts: readonly Fact<CrdtTypes>[], item: Item, add: Tag): Fact<CrdtTypes> | undefined {
+  const firsts = NODE_IDS.flatMap(node => {
+    const sent = statesSent(facts, `${node} ${item}`)
+    return sent[partitionPoint(sent, fact => fact.kind === 'sent' && !covers(fact.body.state.seen, add))] ?? []
+  })
+  return firsts.toSorted((a, b) => a.n - b.n)[0]
+}
+
 /** Returns whether one of the adds in `seen` had seen a tag when it was made, and so replaced it. */
 const isReplaced = (facts: readonly Fact<CrdtTypes>[], { item, tag }: OwnAdd, seen: ItemState['seen']): boolean =>
   latestAdds(seen).some(later => {
     if (later.origin === tag.origin) return later.count > tag.count
-    const announcement = facts.find(
-      fact => fact.kind === 'sent' && fact.body.item === item && covers(fact.body.state.seen, later),
-    )
+    const announcement = findAnnouncement(facts, item, later)
     if (announcement?.kind !== 'sent') return false
     const { state } = announcement.body
     return includesTag(state.tags, later) && !includesTag(state.tags, tag) && covers(state.seen, tag)

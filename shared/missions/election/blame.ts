@@ -3,8 +3,9 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { factsBefore, findTrigger, historyOf, sentIn } from '../kit/incident-messages.ts'
-import { listElections, votingOf } from '../kit/raft-story.ts'
+import { indexFacts } from '../kit/fact-index.ts'
+import { factsBefore, findTrigger, historyEndOf, sentIn } from '../kit/incident-messages.ts'
+import { electionsUntil, sentInTerm, votingOf } from '../kit/raft-story.ts'
 import type { ElectionTypes } from './state.ts'
 
 type ElectionFact = Fact<ElectionTypes>
@@ -70,7 +71,7 @@ export function rivalElections(incident: ElectionIncident) {
   const { node, mistake, violation } = incident
   if (violation === null && mistake !== null && mistake.code !== 'noLease') return []
   const isLeaderKnown = ignoredHeartbeat(incident) !== undefined && violation?.invariant !== 'no-stale-serve'
-  const elections = listElections(historyOf(incident)).filter(
+  const elections = electionsUntil(incident).filter(
     ({ isMinority, doubleVoter }) => !isLeaderKnown || isMinority || doubleVoter !== null,
   )
   const { term, laterTerm, higherTerm } = violation?.values ?? {}
@@ -83,11 +84,11 @@ export function rivalElections(incident: ElectionIncident) {
  * Returns the node's latest heartbeat that there was time to acknowledge, with its acks. In a safe round with a
  * successor, it is the latest before that one stood for election, whose loss explains both leaders.
  */
-function lastRenewal(incident: ElectionIncident, earlier: readonly Sent[], term: number): Sent[] {
-  const { node, decision, violation } = incident
+function lastRenewal(incident: ElectionIncident, term: number): Sent[] {
+  const { facts, node, decision, violation } = incident
   const successor = violation === null ? rivalElections(incident).find(election => election.term > term) : undefined
-  const end = earlier.find(sent => sent.node === successor?.leader && sent.body.term === successor.term) ?? decision
-  const ofTerm = earlier.filter(({ body }) => body.term === term)
+  const end = sentInTerm(facts, successor?.term, decision.n).find(sent => sent.node === successor?.leader) ?? decision
+  const ofTerm = sentIn(sentInTerm(facts, term, decision.n))
   const own = ofTerm.filter(sent => sent.node === node && sent.body.kind === 'heartbeat')
   const heartbeat = (own.findLast(({ atMs }) => atMs <= end.atMs - ROUND_TRIP_MS) ?? own[0])?.body
   if (heartbeat?.kind !== 'heartbeat') return []
@@ -95,28 +96,33 @@ function lastRenewal(incident: ElectionIncident, earlier: readonly Sent[], term:
   return [...own, ...acks].filter(({ body }) => 'seq' in body && body.seq === heartbeat.seq)
 }
 
+/** Looks up the heartbeats to a node, by "sent A" or "delivered A". */
+const heartbeatsAt = indexFacts<ElectionFact>(fact => {
+  if (!('body' in fact) || fact.body.kind !== 'heartbeat') return null
+  return fact.kind === 'sent' ? `sent ${fact.to}` : `${fact.kind} ${fact.node}`
+})
+
 /** Returns the messages from which the node knew, or failed to learn, what its decision depends on. */
 function groundsOf(incident: ElectionIncident): ElectionFact[] {
-  const { node, decision, mistake } = incident
-  const history = historyOf(incident)
-  const past = history.slice(0, decision.n)
-  const earlier = sentIn(past)
-  const term = Number(mistake?.values['term'] ?? earlier.findLast(sent => sent.node === node)?.body.term ?? 0)
-  const heartbeats = earlier.filter(({ to, body }) => to === node && body.kind === 'heartbeat' && body.term >= term)
-  const heard = past.filter(fact => fact.kind === 'delivered' && fact.node === node && fact.body.kind === 'heartbeat')
+  const { facts, node, decision, mistake } = incident
+  const past = facts.slice(0, decision.n)
+  const latest = past.findLast((fact): fact is Sent => fact.kind === 'sent' && fact.node === node)
+  const term = Number(mistake?.values['term'] ?? latest?.body.term ?? 0)
   if (mistake?.code === 'earlyVote' || mistake?.code === 'earlyElection')
-    return ignoredRestart(incident) === undefined ? heard.slice(-1) : []
+    return ignoredRestart(incident) === undefined ? heartbeatsAt(facts, `delivered ${node}`, decision.n).slice(-1) : []
   const trigger = findTrigger(incident)
-  if (isAboutVotes(incident) && trigger?.body.kind === 'request-vote') return votingOf(history, node, trigger.body.term)
-  const candidacy = votingOf(past, node, term).filter(
+  if (isAboutVotes(incident) && trigger?.body.kind === 'request-vote')
+    return votingOf(facts, node, trigger.body.term, historyEndOf(incident))
+  const candidacy = votingOf(facts, node, term, decision.n).filter(
     sent => (sent.body.kind === 'vote' ? sent.to : sent.node) === node,
   )
   if (isAboutVotes(incident)) return candidacy
   const ignored = ignoredHeartbeat(incident)
   if (ignored !== undefined) return [ignored]
+  const heartbeats = sentIn(heartbeatsAt(facts, `sent ${node}`, decision.n)).filter(({ body }) => body.term >= term)
   if (mistake?.code === 'notLeader' || mistake?.code === 'heartbeatAsNonLeader')
     return [...heartbeats.slice(-1), ...candidacy]
-  return [...lastRenewal(incident, earlier, term), ...heartbeats.slice(0, 1), ...heartbeats.slice(-1)]
+  return [...lastRenewal(incident, term), ...heartbeats.slice(0, 1), ...heartbeats.slice(-1)]
 }
 
 /** Returns the arrival of the newest request that is still waiting at the node, if the decision names none. */

@@ -4,7 +4,9 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import { harmOf } from '../../sim/model/incident.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, sendingOf, sentBefore, sentIn } from '../kit/incident-messages.ts'
+import { partitionPoint } from '../../util/collections.ts'
+import { indexFacts } from '../kit/fact-index.ts'
+import { arrivalOfRequest, sendingOf, sentIn } from '../kit/incident-messages.ts'
 import type { invariants } from './invariants.ts'
 import { isPurchaseId, purchaseId } from './protocol.ts'
 import type { ExactlyOnceFactTypes } from './state.ts'
@@ -27,9 +29,17 @@ const VIOLATED_BY: { readonly [code: string]: keyof typeof invariants } = {
   oversizedQueue: 'short-line',
 }
 
+const chargesOfPurchase = indexFacts<PaymentFact>(fact =>
+  fact.kind === 'sent' && fact.body.kind === 'charge' ? fact.body.purchase : null,
+)
+const requestsOfPurchase = indexFacts<PaymentFact>(fact =>
+  fact.kind === 'requested' && fact.operation.kind === 'pay' ? purchaseId(fact.operation) : null,
+)
+const sentWithKey = indexFacts<PaymentFact>(fact => (fact.kind === 'sent' ? fact.body.key : null))
+
 /** Returns the purchase for which a till sent a key. The correct key is the purchase's own id. */
 function purchaseOfKey(facts: readonly PaymentFact[], key: string): string {
-  const sent = facts.find(fact => fact.kind === 'sent' && fact.body.key === key)
+  const [sent] = sentWithKey(facts, key)
   return sent?.kind === 'sent' && sent.body.kind === 'charge' ? sent.body.purchase : key
 }
 
@@ -84,11 +94,8 @@ export function purchaseOf({ facts, decision, violation }: PaymentIncident): str
 
 /** Returns the sending of a purchase's charges, under any key and from any till, and of the bank's responses. */
 export function messagesOf(facts: readonly PaymentFact[], purchase: string, end: Fact | null) {
-  const messages = sentBefore(facts, end)
-  const keys = new Set(
-    messages.flatMap(({ body }) => (body.kind === 'charge' && body.purchase === purchase ? body.key : [])),
-  )
-  return messages.filter(({ body }) => keys.has(body.key))
+  const keys = new Set(sentIn(chargesOfPurchase(facts, purchase, end?.n)).map(({ body }) => body.key))
+  return sentIn([...keys].flatMap(key => sentWithKey(facts, key, end?.n))).toSorted((a, b) => a.n - b.n)
 }
 
 /** Returns the requests and messages of the incident's purchase, or the charges in the queue. */
@@ -96,12 +103,8 @@ export function involvedFacts(incident: PaymentIncident): PaymentFact[] {
   const { facts, decision, witness } = incident
   const purchase = purchaseOf(incident)
   if (purchase === null) return [decision, ...witness].flatMap(fact => sendingOf(facts, fact) ?? [])
-  const end = harmOf(incident) ?? facts.find(({ atMs }) => atMs > decision.atMs + SEQUEL_MS) ?? null
-  const requests = facts
-    .slice(0, end?.n)
-    .filter(
-      fact => fact.kind === 'requested' && fact.operation.kind === 'pay' && purchaseId(fact.operation) === purchase,
-    )
+  const end = harmOf(incident) ?? facts[partitionPoint(facts, ({ atMs }) => atMs <= decision.atMs + SEQUEL_MS)] ?? null
+  const requests = requestsOfPurchase(facts, purchase, end?.n)
   const messages = messagesOf(facts, purchase, end)
   // A lost confirmation comes first, because only that hides a charge which took effect.
   return [decision, ...messages.filter(({ body }) => body.kind === 'booked'), ...messages, ...requests]

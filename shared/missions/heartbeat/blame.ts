@@ -6,7 +6,8 @@ import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { harmOf } from '../../sim/model/incident.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, isAction, sentIn } from '../kit/incident-messages.ts'
+import { indexFacts } from '../kit/fact-index.ts'
+import { arrivalOfRequest, factsBefore, hasArrived, isAction, sentIn } from '../kit/incident-messages.ts'
 import { isNewerHeartbeat } from './state.ts'
 import type { HeartbeatId, HeartbeatTypes } from './state.ts'
 
@@ -21,6 +22,22 @@ export interface Focus {
 }
 
 type Pair = Pick<Focus, 'node' | 'peer'>
+
+const heartbeatsOnLink = indexFacts<HeartbeatFact>(fact =>
+  fact.kind === 'sent' && fact.body.kind === 'heartbeat' ? `${fact.node} ${fact.to}` : null,
+)
+const heartbeatArrivalsOnLink = indexFacts<HeartbeatFact>(fact =>
+  fact.kind === 'delivered' && fact.body.kind === 'heartbeat' ? `${fact.from} ${fact.node}` : null,
+)
+const messagesOfJob = indexFacts<HeartbeatFact>(fact =>
+  fact.kind === 'sent' && fact.body.kind !== 'heartbeat' ? fact.body.job : null,
+)
+const jobFactsAtNode = indexFacts<HeartbeatFact>(fact =>
+  ['crashed', 'requested', 'replied', 'expired'].includes(fact.kind) ||
+  (fact.kind === 'sent' && fact.body.kind === 'job')
+    ? fact.node
+    : null,
+)
 
 /** Returns whether a fact is the arrival of one of the peer's heartbeats at the node. */
 export const isHeartbeatArrival = (fact: HeartbeatFact, { node, peer }: { node?: unknown; peer?: unknown }): boolean =>
@@ -53,7 +70,7 @@ export function subjectOf({ fact, mistake, message }: SubjectQuery<HeartbeatType
 /** Returns the heartbeats of the silence. A node counts that from its restart, so earlier ones are no part of it. */
 function missed(incident: HeartbeatIncident): HeartbeatFact[] {
   const { facts, node, decision } = incident
-  const restart = facts.slice(0, decision.n).findLast(fact => fact.kind === 'restarted' && fact.node === node)
+  const restart = factsBefore(facts, decision, 'restarted').findLast(fact => fact.node === node)
   return sentIn(involvedFacts(incident)).filter(({ n, body }) => body.kind === 'heartbeat' && n > (restart?.n ?? -1))
 }
 
@@ -92,12 +109,11 @@ export function couldDelayCause(
   return mistake.code === 'missedSuspicion' && isSameSilence
 }
 
-/** Returns the node's latest request whose job was still assigned to the peer at the end of `facts`. */
-function findWaitingRequest(facts: readonly HeartbeatFact[], node: NodeId, peer: NodeId): Focus['request'] {
+/** Returns the node's latest request whose job was still assigned to the peer just before the fact `end`. */
+function findWaitingRequest(facts: readonly HeartbeatFact[], { node, peer }: Pair, end: Fact): Focus['request'] {
   const pending = new Map<string, NonNullable<Focus['request']>>()
   const workers = new Map<number, NodeId>()
-  for (const fact of facts) {
-    if (fact.node !== node) continue
+  for (const fact of jobFactsAtNode(facts, node, end.n)) {
     if (fact.kind === 'crashed') pending.clear()
     if (fact.kind === 'requested') pending.set(fact.request, fact)
     if (fact.kind === 'replied' || fact.kind === 'expired') pending.delete(fact.request)
@@ -118,13 +134,13 @@ export function focusOf(incident: HeartbeatIncident): Focus {
   const peer = String(named.peer)
   if (complaint !== null) return { node, peer, request: arrivalOfRequest(facts, complaint) }
   const moment = violation?.invariant === 'suspicion-earned' ? violation : decision
-  return { node, peer, request: findWaitingRequest(facts.slice(0, moment.n), node, peer) }
+  return { node, peer, request: findWaitingRequest(facts, { node, peer }, moment) }
 }
 
 /** Returns the sending of every attempt at a request's job and of every result, up to the instant of `end`. */
 export const jobMessagesOf = (facts: readonly HeartbeatFact[], { request }: Focus, end: Fact | null) =>
-  sentIn(request === undefined ? [] : facts.slice(request.n)).filter(
-    ({ body, atMs }) => body.kind !== 'heartbeat' && body.job === request?.operation.job && atMs <= (end?.atMs ?? atMs),
+  sentIn(messagesOfJob(facts, request?.operation.job)).filter(
+    ({ n, atMs }) => n >= (request?.n ?? 0) && atMs <= (end?.atMs ?? atMs),
   )
 
 /** The complaint that each wrong belief can cause. A client that gave up might have done so anyway. */
@@ -138,9 +154,9 @@ const COMPLAINTS: { readonly [mistake: string]: string } = {
 /** Returns the arrival of the peer's first new heartbeat between a decision and a complaint. */
 function findReturn({ facts, decision }: HeartbeatIncident, focus: Focus, complaint: Fact): HeartbeatFact | undefined {
   let newest: HeartbeatId | null = null
-  for (const fact of facts.slice(0, complaint.n)) {
+  for (const fact of heartbeatArrivalsOnLink(facts, `${focus.peer} ${focus.node}`, complaint.n)) {
     if (fact.kind !== 'delivered' || fact.body.kind !== 'heartbeat') continue
-    if (!isHeartbeatArrival(fact, focus) || !isNewerHeartbeat(fact.body, newest)) continue
+    if (!isNewerHeartbeat(fact.body, newest)) continue
     if (fact.n > decision.n) return fact
     newest = fact.body
   }
@@ -186,13 +202,9 @@ export function findRefutedSuspicion(
 export function involvedFacts(incident: HeartbeatIncident): HeartbeatFact[] {
   const { facts, decision, violation, complaint, witness } = incident
   const focus = focusOf(incident)
-  const past = facts.slice(0, (findRefutedSuspicion(incident, focus) ?? violation ?? decision).n)
-  const arrivals = past.filter(fact => fact.kind === 'delivered').filter(fact => isHeartbeatArrival(fact, focus))
-  const arrived = new Set(arrivals.map(({ message }) => message))
-  const heartbeats = sentIn(past).filter(
-    ({ node, to, body }) => body.kind === 'heartbeat' && node === focus.peer && to === focus.node,
-  )
-  const lastHeard = heartbeats.findLastIndex(({ message }) => arrived.has(message))
+  const end = findRefutedSuspicion(incident, focus) ?? violation ?? decision
+  const heartbeats = sentIn(heartbeatsOnLink(facts, `${focus.peer} ${focus.node}`, end.n))
+  const lastHeard = heartbeats.findLastIndex(sent => hasArrived(facts, sent, end.n))
   return [
     heartbeats[lastHeard + 1],
     complaint?.complaint.code === 'ranTwice' ? findReturn(incident, focus, complaint) : heartbeats.at(-1),

@@ -2,11 +2,12 @@
 
 import type { RaftText } from '#text/missions/kit'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { MissionTypes, NodeId, Self } from '../../sim/model/types.ts'
+import type { FactNo, MissionTypes, NodeId, Self } from '../../sim/model/types.ts'
 import type { LaneState } from '../../sim/model/view/sequence.ts'
 import type { Statement } from '../../sim/model/view/story.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { firstPerLink, sentIn } from './incident-messages.ts'
+import { factsOfMessage, indexFacts } from './fact-index.ts'
+import { firstPerLink, historyEndOf, sentIn } from './incident-messages.ts'
 import type { RaftRole } from './raft.ts'
 
 type Text = RaftText['story']
@@ -82,16 +83,36 @@ export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Elec
   return elections
 }
 
+const electionsByRound = new WeakMap<readonly Fact[], { factCount: number; elections: Election<Voting>[] }>()
+
+/** Returns the elections in the history of an incident. All incidents of a round share one pass over its facts. */
+export function electionsUntil<S extends Voting>(incident: IncidentContext<S>): Election<S>[] {
+  const { facts } = incident
+  const cached = electionsByRound.get(facts)
+  // The cached elections hold only members of `facts`.
+  const elections = cached?.factCount === facts.length ? (cached.elections as Election<S>[]) : listElections(facts)
+  electionsByRound.set(facts, { factCount: facts.length, elections })
+  const end = historyEndOf(incident)
+  return elections.filter(election => election.facts.every(({ n }) => n < end))
+}
+
 const isNewVote = ({ term, voters }: Election<Voting>, { from, body }: FactOf<'delivered', Voting>): boolean =>
   body.granted === true && body.term === term && !voters.includes(from)
 
-/** Returns the RequestVotes and votes of a term that a node sent or was sent, without most retransmissions. */
-export function votingOf<S extends Voting>(facts: readonly Fact<S>[], node: NodeId | null, term: number) {
-  const own = sentIn(facts).filter(sent => sent.body.term === term && (sent.node === node || sent.to === node))
-  const answered = new Set(facts.filter(fact => fact.kind === 'acted').map(({ message }) => message))
+/** Looks up the messages that were sent in a term. */
+export const sentInTerm = indexFacts<Fact<Voting>>(fact => (fact.kind === 'sent' ? fact.body.term : null))
+
+/**
+ * Returns the RequestVotes and votes of a term that a node sent or was sent before the fact numbered `end`, without
+ * most retransmissions.
+ */
+export function votingOf<S extends Voting>(facts: readonly Fact<S>[], node: NodeId | null, term: number, end?: FactNo) {
+  const own = sentIn(sentInTerm(facts, term, end)).filter(sent => sent.node === node || sent.to === node)
+  const isAnswered = ({ message }: FactOf<'sent'>): boolean =>
+    factsOfMessage(facts, message, end).some(({ kind }) => kind === 'acted')
   const requests = own.filter(({ body }) => body.kind === 'request-vote')
   return [
-    ...firstPerLink([...requests.filter(({ message }) => answered.has(message)), ...requests]),
+    ...firstPerLink([...requests.filter(isAnswered), ...requests]),
     ...[true, false].flatMap(granted => firstPerLink(own.filter(({ body }) => body.granted === granted))),
   ]
 }

@@ -4,7 +4,9 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import { harmOf } from '../../sim/model/incident.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, sendingOf, sentBefore, sentIn } from '../kit/incident-messages.ts'
+import { partitionPoint } from '../../util/collections.ts'
+import { factsOfRequest } from '../kit/fact-index.ts'
+import { arrivalOfRequest, sendingOf, sentIn } from '../kit/incident-messages.ts'
 import { PAGE_PARTS } from './state.ts'
 import type { LatencyBudgetTypes, PagePart } from './state.ts'
 
@@ -44,21 +46,22 @@ export const pageOf = ({ facts, decision, witness }: PageIncident): Page | undef
 
 /** Returns the reply to a request, or its timeout. */
 export const endingOf = (facts: readonly PageFact[], { request }: Page): PageFact | undefined =>
-  facts.find(fact => (fact.kind === 'replied' || fact.kind === 'expired') && fact.request === request)
+  factsOfRequest(facts, request).find(({ kind }) => kind === 'replied' || kind === 'expired')
 
 /** Returns the sending of a page's GETs and of the responses to them, while its client waited. */
 export const messagesOf = (facts: readonly PageFact[], page: Page) =>
-  sentBefore(facts, endingOf(facts, page) ?? null).filter(
-    ({ n, node, to, body }) =>
-      n > page.n && body.request === page.local && (body.kind === 'get' ? node : to) === page.node,
+  sentIn(facts.slice(page.n + 1, endingOf(facts, page)?.n)).filter(
+    ({ node, to, body }) => body.request === page.local && (body.kind === 'get' ? node : to) === page.node,
   )
 
 /** Returns the parts of a page that had not arrived by the instant of `end`. */
 export function partsMissingAt(facts: readonly PageFact[], page: Page, end: Fact): PagePart[] {
   const arrivals = facts
-    .slice(page.n)
+    .slice(
+      page.n,
+      partitionPoint(facts, ({ atMs }) => atMs <= end.atMs),
+    )
     .filter(fact => fact.kind === 'delivered')
-    .filter(({ atMs }) => atMs <= end.atMs)
     .filter(({ node, body }) => node === page.node && body.kind === 'part' && body.request === page.local)
   return PAGE_PARTS.filter(part => !arrivals.some(({ body }) => body.part === part))
 }

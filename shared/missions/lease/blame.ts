@@ -3,9 +3,13 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
+import type { FactNo } from '../../sim/model/types.ts'
+import { partitionPoint } from '../../util/collections.ts'
 import { harmOf } from '../../sim/model/incident.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, isAction, replyTo, sendingOf, sentBefore } from '../kit/incident-messages.ts'
+import { factsOfKind, factsOfMessage, factsOfRequest, indexFacts } from '../kit/fact-index.ts'
+import { arrivalOfRequest, isAction, replyTo, sendingOf, sentIn } from '../kit/incident-messages.ts'
+import type { FactSpan } from '../kit/incident-messages.ts'
 import type { LeaseFactTypes, Message } from './state.ts'
 
 export type LeaseFact = Fact<LeaseFactTypes>
@@ -21,11 +25,21 @@ export const incrementsIn = (facts: readonly (LeaseFact | undefined)[]) =>
     fact?.kind === 'replied' && fact.reply.kind === 'incremented' ? { ...fact, reply: fact.reply } : [],
   )
 
-/** Returns the sending of each message of one kind, with one token if that is given. */
-export const messagesOf = <Kind extends Message['kind']>(facts: readonly LeaseFact[], kind: Kind, token?: unknown) =>
-  facts.filter(
-    (fact): fact is Sent<Kind> =>
-      fact.kind === 'sent' && fact.body.kind === kind && (token === undefined || tokenOf(fact) === token),
+const sentOfKind = indexFacts<LeaseFact>(fact => (fact.kind === 'sent' ? fact.body.kind : null))
+const sentWithToken = indexFacts<LeaseFact>(fact =>
+  fact.kind === 'sent' ? `${fact.body.kind} ${tokenOf(fact)}` : null,
+)
+const sentBy = indexFacts(({ kind, node }) => (kind === 'sent' ? node : null))
+
+/** Returns the sending of each message of one kind within a span, with one token if that is given. */
+export const messagesOf = <Kind extends Message['kind']>(
+  facts: readonly LeaseFact[],
+  kind: Kind,
+  token?: number | null,
+  { start = 0, end }: FactSpan = {},
+) =>
+  (token === undefined ? sentOfKind(facts, kind, end) : sentWithToken(facts, `${kind} ${token}`, end)).filter(
+    (fact): fact is Sent<Kind> => fact.n >= start,
   )
 
 /** Returns the token of a message, or 0 if it has none. */
@@ -37,10 +51,11 @@ const isGrant = (fact: LeaseFact): boolean =>
 
 /** Returns the reply to a lease's read that the worker handled first. A repeated read can return another count. */
 function usedReadOf(facts: readonly LeaseFact[], token: number | null): Sent<'read-reply'> | undefined {
-  const reads = messagesOf(facts, 'read-reply', token)
-  return facts.flatMap(fact =>
-    fact.kind === 'acted' ? reads.filter(({ message }) => message === fact.message) : [],
-  )[0]
+  const handled = messagesOf(facts, 'read-reply', token).flatMap(read => {
+    const move = factsOfMessage(facts, read.message).find(({ kind }) => kind === 'acted')
+    return move === undefined ? [] : { read, move }
+  })
+  return handled.toSorted((a, b) => a.move.n - b.move.n)[0]?.read
 }
 
 function couldLoseUpdate(
@@ -122,7 +137,7 @@ export function cachedReadOf(incident: LeaseIncident) {
   const replied = isAction(move, 'answer-from-cache') ? replyTo(facts, move) : undefined
   if (replied?.reply.kind !== 'count') return undefined
   const { count } = replied.reply
-  const higher = incrementsIn(facts.slice(0, arrivalOfRequest(facts, move)?.n)).filter(
+  const higher = incrementsIn(factsOfKind(facts, 'replied', arrivalOfRequest(facts, move)?.n)).filter(
     ({ reply }) => reply.count > count,
   )
   return { replied, count, missed: higher.findLast(({ client }) => client === replied.client) ?? higher.at(-1) }
@@ -148,15 +163,15 @@ export function topicOf(incident: LeaseIncident): Topic {
   const [first, second] = messagesOf(witness, 'granted')
   if (second !== undefined) return { kind: 'grant', token: tokenOf(first), newerToken: tokenOf(second) }
   const move = moveOf(incident)
-  const isRead = facts.some(
-    fact => fact.kind === 'requested' && fact.request === request && fact.operation.kind === 'get-count',
+  const isRead = factsOfRequest(facts, request).some(
+    fact => fact.kind === 'requested' && fact.operation.kind === 'get-count',
   )
   if (isRead || mistake?.code === 'replyWithoutLock' || violation?.invariant === 'no-lost-update')
     return { kind: 'reply', token: 0, newerToken: 0 }
-  const own = sentBefore(facts, move).filter(({ node }) => node === move.node)
+  const own = sentIn(sentBy(facts, move.node, move.n))
   const highest = own.reduce((max, sent) => Math.max(max, tokenOf(sent)), 0)
   const access = sendingOf(facts, move)
-  if (isGrant(move) || messagesOf(own, 'granted').length > 0)
+  if (isGrant(move) || own.some(({ body }) => body.kind === 'granted'))
     return { kind: 'grant', token: highest, newerToken: isGrant(move) ? highest + 1 : 0 }
   const token = tokenOf(access) || highest
   if (access?.body.kind !== 'read' && access?.body.kind !== 'write') return { kind: 'lease', token, newerToken: 0 }
@@ -185,7 +200,9 @@ export function findPause(incident: LeaseIncident): LeaseFact | undefined {
   const [grant] = messagesOf(facts, 'granted', token)
   if (grant === undefined || kind === 'duplicate') return undefined
   const write = access ?? decision
-  const [overtaking] = messagesOf(facts.slice(0, decision.n), 'read').filter(({ body }) => body.token > token)
+  const [overtaking] = messagesOf(facts, 'read', undefined, { end: decision.n }).filter(
+    ({ body }) => body.token > token,
+  )
   const lateByMs = newerToken > 0 && overtaking ? write.atMs - overtaking.atMs : Number(mistake?.values['lateByMs'])
   // A write that left before the newer holder's read was overtaken in the network, whatever pause came earlier.
   if (lateByMs < 0) return undefined
@@ -201,55 +218,60 @@ export function findFaultyClock({ violation, witness }: LeaseIncident): LeaseFac
 }
 
 /** Returns the grant of a token, preceded by the attempt at the request from which its lease counts. */
-export function acquisitionOf(facts: readonly LeaseFact[], token: number): LeaseFact[] {
-  const [grant] = messagesOf(facts, 'granted', token)
+export function acquisitionOf(facts: readonly LeaseFact[], token: number, end = Infinity): LeaseFact[] {
+  const [grant] = messagesOf(facts, 'granted', token, { end })
   if (grant === undefined) return []
-  const requests = messagesOf(facts, 'acquire').filter(
+  const requests = messagesOf(facts, 'acquire', undefined, { end }).filter(
     ({ node, body }) => node === grant.to && body.sentAtMs === grant.body.sentAtMs,
   )
   return [...requests, grant]
 }
 
-/** Returns the first message of each of some kinds that carries a token. */
-export const firstMessagesOf = (facts: readonly LeaseFact[], token: number, ...kinds: Message['kind'][]): LeaseFact[] =>
-  kinds.flatMap(kind => messagesOf(facts, kind, token).slice(0, 1))
+/** Returns the first message of each of some kinds that carries a token within a span. */
+export const firstMessagesOf = (
+  facts: readonly LeaseFact[],
+  token: number,
+  kinds: readonly Message['kind'][],
+  span?: FactSpan,
+): LeaseFact[] => kinds.flatMap(kind => messagesOf(facts, kind, token, span).slice(0, 1))
 
 /** Returns the acquisition of two leases and, between them, the release of the first, if it was released. */
-export function handoverOf(facts: readonly LeaseFact[], token: number, newerToken: number): LeaseFact[] {
-  const next = acquisitionOf(facts, newerToken)
-  return [...acquisitionOf(facts, token), ...firstMessagesOf(facts.slice(0, next.at(-1)?.n), token, 'release'), ...next]
+export function handoverOf(facts: readonly LeaseFact[], token: number, newerToken: number, end: FactNo): LeaseFact[] {
+  const next = acquisitionOf(facts, newerToken, end)
+  const release = firstMessagesOf(facts, token, ['release'], { end: next.at(-1)?.n ?? end })
+  return [...acquisitionOf(facts, token, end), ...release, ...next]
 }
 
 /** The messages of a move have left after this long, even if they waited for an fsync or for `sendMs`. */
 const SENT_WITHIN_MS = 1_500
 
-/** Returns the facts until an incident's harm, or its decision, has had its immediate effects. */
-export function factsOf(incident: LeaseIncident): LeaseFact[] {
+/** Returns the number of the first fact after the immediate effects of an incident's harm, or of its decision. */
+export function endOf(incident: LeaseIncident): FactNo {
   const endMs = (incident.violation ?? harmOf(incident) ?? incident.decision).atMs + SENT_WITHIN_MS
-  return incident.facts.filter(({ atMs }) => atMs <= endMs)
+  return partitionPoint(incident.facts, ({ atMs }) => atMs <= endMs)
 }
 
 /** Returns the messages that carried the topic's tokens, and the replies whose counts conflict. */
 export function involvedFacts(incident: LeaseIncident): LeaseFact[] {
-  const { decision, witness } = incident
-  const facts = factsOf(incident)
+  const { facts, decision, witness } = incident
+  const end = endOf(incident)
   const { kind, token, newerToken, access } = topicOf(incident)
   const { replied = [], missed = [] } = cachedReadOf(incident) ?? {}
   const replies = [decision, incrementsIn(witness), missed, replied].flat()
   const move = moveOf(incident)
-  const [past, sequel] = [facts.slice(0, move.n), facts.slice(move.n)]
-  const handover = kind === 'duplicate' ? [] : handoverOf(facts, token, newerToken)
+  const [past, sequel] = [{ end: Math.min(move.n, end) }, { start: move.n, end }]
+  const handover = kind === 'duplicate' ? [] : handoverOf(facts, token, newerToken, end)
   if (access === undefined)
-    return [...replies, ...handover, ...(kind === 'lease' ? firstMessagesOf(sequel, token, 'write') : [])]
-  const stored = messagesOf(past, 'write-ack')
-    .filter(({ body }) => body.token > token)
-    .at(-1)
-  const overwritten = messagesOf(past, 'write', tokenOf(stored)).filter(({ body }) => body.count === stored?.body.count)
+    return [...replies, ...handover, ...(kind === 'lease' ? firstMessagesOf(facts, token, ['write'], sequel) : [])]
+  const stored = messagesOf(facts, 'write-ack', undefined, past).findLast(({ body }) => body.token > token)
+  const overwritten = messagesOf(facts, 'write', tokenOf(stored), past).filter(
+    ({ body }) => body.count === stored?.body.count,
+  )
   return [
     access,
-    ...firstMessagesOf(sequel, token, 'stale-token', 'write-ack', 'read-reply'),
+    ...firstMessagesOf(facts, token, ['stale-token', 'write-ack', 'read-reply'], sequel),
     ...handover,
     ...overwritten.slice(0, 1),
-    ...(tokenOf(stored) === newerToken ? [] : firstMessagesOf(past, newerToken, 'read')),
+    ...(tokenOf(stored) === newerToken ? [] : firstMessagesOf(facts, newerToken, ['read'], past)),
   ]
 }

@@ -4,7 +4,15 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import { INBOX_MAX } from '../../sim/model/limits.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, isAction, replyTo, sendingOf, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
+import {
+  arrivalOfRequest,
+  historyEndOf,
+  isAction,
+  replyTo,
+  sendingOf,
+  sentIn,
+  transmissionsOf,
+} from '../kit/incident-messages.ts'
 import type { Entry, LogicalClocksTypes } from './state.ts'
 import { eventOf } from './tracking.ts'
 import { directCauses, missingCause } from './workload.ts'
@@ -105,14 +113,11 @@ export function focusOf(incident: ClockIncident): Focus {
 }
 
 /** Returns the events and messages of some operations up to an incident. It reads only back to their creation. */
-export function historyOfOperations(
-  { facts, decision, violation }: ClockIncident,
-  ids: readonly string[],
-): ClockFact[] {
-  const end = violation ?? decision
+export function historyOfOperations(incident: ClockIncident, ids: readonly string[]): ClockFact[] {
+  const { facts } = incident
   const history: ClockFact[] = []
   let createdCount = 0
-  for (let n = facts.findLastIndex(({ atMs }) => atMs <= end.atMs); createdCount < ids.length; n--) {
+  for (let n = historyEndOf(incident) - 1; createdCount < ids.length; n--) {
     const fact = facts[n]
     if (fact === undefined) break
     const body = fact.kind === 'sent' || fact.kind === 'delivered' ? fact.body : undefined

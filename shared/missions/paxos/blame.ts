@@ -2,9 +2,11 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { NodeId } from '../../sim/model/types.ts'
+import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
-import { arrivedIn, historyOf, replyTo, sentIn } from '../kit/incident-messages.ts'
+import { indexFacts } from '../kit/fact-index.ts'
+import { hasArrived, historyEndOf, historyOf, replyTo, sentIn } from '../kit/incident-messages.ts'
+import { START_POSITION_FLIGHT } from './positions.ts'
 import { acceptorState } from './protocol.ts'
 import type { Decision, PaxosFactTypes, Proposal } from './state.ts'
 
@@ -63,12 +65,20 @@ export const flightOf = ({ subject }: PaxosIncident): number => Number(subject)
 /** A chosen proposal, with its majority and the disk write that completed it. */
 type Choice = Proposal & { acceptors: NodeId[]; write: PaxosFact }
 
-/** Returns the first choice of each value for a flight, in order. By default, a decision gives the majority's size. */
-export function listChoices(
-  facts: readonly PaxosFact[],
-  flight: number,
-  majority = facts.map(decisionIn).find(decision => decision !== null && 'majority' in decision)?.majority,
-): Choice[] {
+const requestsOfFlight = indexFacts<PaxosFact>(fact => (fact.kind === 'requested' ? fact.operation.flight : null))
+const sentInFlight = indexFacts<PaxosFact>(fact => (fact.kind === 'sent' ? fact.body.flight : null))
+
+/** Returns the size of a majority, if a decision among the facts gives it. */
+function majorityIn(facts: readonly PaxosFact[]): number | undefined {
+  for (const fact of facts) {
+    const decision = decisionIn(fact)
+    if (decision !== null && 'majority' in decision) return decision.majority
+  }
+  return undefined
+}
+
+/** Returns the first choice of each value for a flight, in order. */
+export function listChoices(facts: readonly PaxosFact[], flight: number, majority = majorityIn(facts)): Choice[] {
   const byBallot = new Map<number, Set<NodeId>>()
   const choices: Choice[] = []
   for (const write of facts.filter(fact => fact.kind === 'stored')) {
@@ -85,21 +95,25 @@ export function listChoices(
  * Returns the choices that a reader must know of: those that disagree, or that a proposer respected or contradicted.
  */
 export function relevantChoices(incident: PaxosIncident): Choice[] {
-  const { decision, mistake, violation, complaint } = incident
-  const choices = listChoices(historyOf(incident), flightOf(incident))
+  const { facts, decision, mistake, violation, complaint } = incident
+  const flight = flightOf(incident)
+  const history = historyOf(incident)
+  // Nothing is accepted in a flight before its first request, except in a start position.
+  const start = flight === START_POSITION_FLIGHT ? 0 : requestsOfFlight(facts, flight)[0]?.n
+  const choices = listChoices(history.slice(start), flight, majorityIn(history))
   if (choices.length > 1 || mistake === null || complaint !== null || violation?.invariant === 'agreement')
     return choices
   const move = decisionIn(decision)
   return choices.filter(({ value }) => move !== null && 'value' in move && move.value !== value)
 }
 
-/** Returns the messages about a flight. */
-export const messagesOf = (facts: readonly PaxosFact[], flight: number): Sent[] =>
-  sentIn(facts).filter(({ body }) => body.flight === flight)
+/** Returns the messages about a flight, before the fact numbered `end` if that is given. */
+export const messagesOf = (facts: readonly PaxosFact[], flight: number, end?: FactNo): Sent[] =>
+  sentIn(sentInFlight(facts, flight, end))
 
 /** Returns the Accepts that brought a chosen proposal to its majority, and the write that completed it. */
 export const proofOf = (facts: readonly PaxosFact[], flight: number, { ballot, acceptors, write }: Choice) => [
-  ...messagesOf(facts.slice(0, write.n), flight).filter(
+  ...messagesOf(facts, flight, write.n).filter(
     ({ to, body }) => body.kind === 'accept' && body.ballot === ballot && acceptors.includes(to),
   ),
   write,
@@ -137,9 +151,8 @@ function groundsOf(
   const reported = messagesOfPhase(messages, move.highestReport.ballot, 'accept').filter(
     ({ body }) => body.kind === 'accept',
   )
-  const arrived = arrivedIn(facts.slice(0, decision.n))
   return [
-    ...first.filter(({ body, message }) => body.kind === 'promise' && (mistake === null || arrived.has(message))),
+    ...first.filter(sent => sent.body.kind === 'promise' && (mistake === null || hasArrived(facts, sent, decision.n))),
     ...reported,
   ]
 }
@@ -149,7 +162,7 @@ export function involvedFacts(incident: PaxosIncident, defaults: readonly PaxosF
   const { node, decision, witness } = incident
   const move = decisionIn(decision)
   const flight = flightOf(incident)
-  const messages = messagesOf(historyOf(incident), flight)
+  const messages = messagesOf(incident.facts, flight, historyEndOf(incident))
   const accepts = relevantChoices(incident).flatMap(choice => proofOf(incident.facts, flight, choice))
   if (move === null) {
     const prepares = messages.filter(sent => sent.node === node && sent.body.kind === 'prepare')

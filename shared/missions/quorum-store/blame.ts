@@ -3,7 +3,15 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { arrivedIn, findTrigger, firstPerLink, ownRequestOf, pastOfDecision, sentIn } from '../kit/incident-messages.ts'
+import {
+  arrivedIn,
+  findTrigger,
+  firstPerLink,
+  hasArrived,
+  ownRequestOf,
+  pastOfDecision,
+  sentIn,
+} from '../kit/incident-messages.ts'
 import { isNewerVersion, UNWRITTEN } from './state.ts'
 import type { Coordination, Key, QuorumStoreTypes, Version } from './state.ts'
 
@@ -140,12 +148,8 @@ export function involvedFacts(incident: StoreIncident, defaults: readonly StoreF
   const missing = older.request === incident.request && own.length > 0 ? { ...older, n: decision.n } : older
   const queries = messagesOf(facts, missing, 'query')
   // A read ignores the responses that arrive during its write-back. Without those stores, it would seem to be wrong.
-  const news = new Set(
-    queries.filter(sent => isNewerVersion(versionIn(sent), older.reply.version)).map(sent => sent.message),
-  )
-  const hasIgnored =
-    older.reply.kind === 'value' &&
-    facts.some(fact => fact.n < older.n && fact.kind === 'delivered' && news.has(fact.message))
+  const news = queries.filter(sent => isNewerVersion(versionIn(sent), older.reply.version))
+  const hasIgnored = older.reply.kind === 'value' && news.some(sent => hasArrived(facts, sent, older.n))
   const writeBack = hasIgnored ? messagesOf(facts, older, 'store') : []
   return [decision, older, newer, ...own, ...queries, ...latestMessagesOf(facts, newer), ...writeBack]
 }

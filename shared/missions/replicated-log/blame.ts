@@ -1,20 +1,23 @@
 // Finds the wrong moves that can lead to a violation, the log entry that an incident is about, and its replication.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { NodeId } from '../../sim/model/types.ts'
+import { NODE_IDS } from '../../sim/model/types.ts'
+import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
+import { getOrInsert } from '../../util/collections.ts'
+import { factsOfKind, factsOfMessage, indexFacts } from '../kit/fact-index.ts'
 import {
   arrivalOfRequest,
-  arrivedIn,
   findTrigger,
   firstPerLink,
-  historyOf,
+  hasArrived,
+  historyEndOf,
   isAction,
   lastPerLink,
   sendingOf,
   sentIn,
 } from '../kit/incident-messages.ts'
-import { listElections, votingOf } from '../kit/raft-story.ts'
+import { electionsUntil, sentInTerm, votingOf } from '../kit/raft-story.ts'
 import { findConflict, findOperation, hasEntry, isSameEntry, isUpToDate, lastEntryId, lastNewIndex } from './log.ts'
 import type { Mistake } from './protocol.ts'
 import type { Entry, Log, ReplicatedLogFactTypes, Reply } from './state.ts'
@@ -22,6 +25,7 @@ import type { Entry, Log, ReplicatedLogFactTypes, Reply } from './state.ts'
 export type LogFact = Fact<ReplicatedLogFactTypes>
 export type LogIncident = IncidentContext<ReplicatedLogFactTypes>
 type Move = FactOf<'acted', ReplicatedLogFactTypes>
+type Violation = FactOf<'violated'>
 type Sent = FactOf<'sent', ReplicatedLogFactTypes>
 
 const isAboutElection = (invariant: string | undefined): boolean =>
@@ -42,9 +46,20 @@ export function findStaleRead(facts: readonly LogFact[], witness: readonly LogFa
   return { read, missed, subject: offset < 0 ? null : subjectAt(facts, missed, offset + 1) }
 }
 
+const actionsOfKind = indexFacts(fact => (fact.kind === 'acted' ? fact.action.kind : null))
+const writesAt = indexFacts(({ kind, node }) => (kind === 'stored' ? node : null))
+const sentWithEntriesOfTerm = indexFacts<LogFact>(fact =>
+  fact.kind === 'sent' && fact.body.kind === 'append-entries' && fact.body.commands.length > 0
+    ? fact.body.entriesTerm
+    : null,
+)
+const sentTo = indexFacts(fact => (fact.kind === 'sent' ? fact.to : null))
+
 /** Returns the commits that cover an index, before the fact `end`. */
 const commitsOf = (facts: readonly LogFact[], index: number, end?: Fact): Move[] =>
-  facts.slice(0, end?.n).filter((fact): fact is Move => isAction(fact, 'commit') && fact.action.index >= index)
+  actionsOfKind(facts, 'commit', end?.n).filter(
+    (fact): fact is Move => isAction(fact, 'commit') && fact.action.index >= index,
+  )
 
 /** Returns the first commit that covers an entry, before the fact `end`. */
 export const findCommit = (facts: readonly LogFact[], { index, entry }: Subject, end?: Fact): Move | undefined =>
@@ -53,26 +68,50 @@ export const findCommit = (facts: readonly LogFact[], { index, entry }: Subject,
 /** Returns whether a move broke the protocol, as its fact records. */
 const isMistaken = ({ action }: Move): boolean => 'mistake' in action
 
+/** Returns `find` with a cache by violation, because `couldCause` asks about each one for every wrong move. */
+function oncePerViolation<T>(find: (facts: readonly LogFact[], witness: readonly LogFact[], index: number) => T) {
+  const found = new WeakMap<Violation, { value: T }>()
+  return (facts: readonly LogFact[], violation: Violation): T =>
+    getOrInsert(found, violation, () => ({
+      value: find(
+        facts,
+        violation.because.flatMap(n => facts[n] ?? []),
+        Number(violation.values['index']),
+      ),
+    })).value
+}
+
+/** Returns a violation's stale read, with the commit of the entry that it missed. */
+const staleReadOf = oncePerViolation((facts, witness) => {
+  const stale = findStaleRead(facts, witness)
+  return stale && { ...stale, commit: stale.subject?.entry && findCommit(facts, stale.subject, stale.missed) }
+})
+
+/** Returns the moves of a violation's witness, the first wrong commit among them, and the commits behind them. */
+const witnessedMovesOf = oncePerViolation((facts, witness, index) => {
+  const moves = witness.filter(fact => fact.kind === 'acted')
+  const early = moves.find(fact => isCommit(fact) && isMistaken(fact))
+  return {
+    moves,
+    early: early && { commit: early, wasOnMajority: wasOnMajority(facts, early, index) },
+    commits: [...new Set(moves.flatMap(fact => commitBehind(facts, fact, index) ?? []))],
+  }
+})
+
 /**
  * A read misses a write if either bypassed the log, if a later leader lacks the write's entry, or if an earlier leader
  * committed without it. An entry that was committed too early can be lost without any further mistake.
  */
-function couldCauseStaleRead(
-  move: Move,
-  witness: readonly LogFact[],
-  facts: readonly LogFact[],
-  mistake: Mistake,
-): boolean {
+function couldCauseStaleRead(move: Move, violation: Violation, facts: readonly LogFact[], mistake: Mistake): boolean {
   const { action, request } = move
-  const stale = findStaleRead(facts, witness)
+  const stale = staleReadOf(facts, violation)
   if (stale === null) return true
-  const { read, missed, subject } = stale
+  const { read, missed, subject, commit } = stale
   if (action.kind === 'reply') return request === (mistake.code === 'earlyAck' ? missed : read).request
   if (mistake.code === 'appendedTwice') return mistake.values.operation.key === read.reply.operation.key
   if (subject?.entry === undefined) return true
   const { index, entry } = subject
   const lacksEntry = (fact: LogFact): boolean => !isSameEntry(logAt(facts, fact)[index - 1], entry)
-  const commit = findCommit(facts, subject, missed)
   const isLost = lacksEntry(read) && lastEntryId(logAt(facts, read)).term > entry.term
   if (isLost && commit !== undefined && isMistaken(commit)) return move.n === commit.n
   if (action.kind !== 'commit') return couldAffectEntry(move, 'linearizable', index, mistake)
@@ -81,14 +120,9 @@ function couldCauseStaleRead(
 }
 
 /** Rules out moves that cannot affect the invariant, or the entry that the violation is about. */
-export function couldCause(
-  move: Move,
-  { invariant, values, because }: FactOf<'violated'>,
-  facts: readonly LogFact[],
-  mistake: Mistake,
-): boolean {
-  const witness = because.flatMap(n => facts[n] ?? [])
-  if (invariant === 'linearizable') return couldCauseStaleRead(move, witness, facts, mistake)
+export function couldCause(move: Move, violation: Violation, facts: readonly LogFact[], mistake: Mistake): boolean {
+  const { invariant, values } = violation
+  if (invariant === 'linearizable') return couldCauseStaleRead(move, violation, facts, mistake)
   const index = Number(values['index'])
   if (!couldAffectEntry(move, invariant, index, mistake)) return false
   if (isAboutElection(invariant)) return mistake.code !== 'secondVote' || mistake.values.term === values['term']
@@ -97,14 +131,12 @@ export function couldCause(
     const term = sendingOf<ReplicatedLogFactTypes>(facts, move)?.body.term ?? 0
     if (term <= Number(values['term'])) return false
   }
-  const moves = witness.filter(fact => fact.kind === 'acted')
-  const early = moves.find(fact => isCommit(fact) && isMistaken(fact))
+  const { moves, early, commits } = witnessedMovesOf(facts, violation)
   if (early !== undefined) {
     // Committing what only a minority has needs no other mistake to do harm. Losing what a majority has does need one.
-    if (!wasOnMajority(facts, early, index)) return move === early
+    if (!early.wasOnMajority) return move === early.commit
     if (invariant === 'leader-completeness' && values['entryTerm'] === values['committedInTerm']) return !isCommit(move)
   }
-  const commits = [...new Set(moves.flatMap(fact => commitBehind(facts, fact, index) ?? []))]
   if (commits.length < 2) return true
   // Two leaders committed different entries. If one of them did so wrongly, that explains it.
   const wrong = commits.filter(commit => isMistaken(commit) && moves.some(({ node }) => node === commit.node))
@@ -131,16 +163,16 @@ export function holdersOf(facts: readonly LogFact[], { index, entry }: Subject):
 
 /** Returns whether a majority had a leader's entry on disk when it committed that entry. */
 function wasOnMajority(facts: readonly LogFact[], commit: Move, index: number): boolean {
-  const past = facts.slice(0, commit.n)
-  const nodes = new Set([commit.node, ...sentIn(past).map(({ to }) => to)])
-  return 2 * holdersOf(past, subjectAt(facts, commit, index)).length > nodes.size
+  const nodes = NODE_IDS.filter(node => node === commit.node || sentTo(facts, node, commit.n).length > 0)
+  const lastWrites = NODE_IDS.flatMap(node => writesAt(facts, node, commit.n).slice(-1))
+  return 2 * holdersOf(lastWrites, subjectAt(facts, commit, index)).length > nodes.length
 }
 
 /** Returns the entry of the confirmed write that a client complains about, if it does. */
 function missedWriteOf(facts: readonly LogFact[], { n, client, complaint }: FactOf<'complained'>): Subject | null {
   if (complaint.code !== 'writeMissing' && complaint.code !== 'writeLost') return null
-  const write = facts.findLast(
-    fact => fact.n < n && fact.kind === 'replied' && fact.client === client && fact.reply.operation.kind === 'write',
+  const write = factsOfKind(facts, 'replied', n).findLast(
+    fact => fact.kind === 'replied' && fact.client === client && fact.reply.operation.kind === 'write',
   )
   return write?.kind === 'replied' && write.reply.index !== null ? subjectAt(facts, write, write.reply.index) : null
 }
@@ -228,9 +260,9 @@ export function subjectOf(incident: LogIncident): Subject | null {
   )
 }
 
-/** Returns the AppendEntries that contain an entry. */
-export const carriersOf = (facts: readonly LogFact[], subject: Subject): Sent[] =>
-  sentIn(facts).filter(({ body }) => carries(body, subject))
+/** Returns the AppendEntries that contain an entry, before the fact numbered `end`. */
+export const carriersOf = (facts: readonly LogFact[], subject: Subject, end?: FactNo): Sent[] =>
+  sentIn(sentWithEntriesOfTerm(facts, subject.entry?.term, end)).filter(({ body }) => carries(body, subject))
 
 /** Returns whether a message is an AppendEntries with the entry. */
 export const carries = (body: Sent['body'], { index, entry }: Subject): boolean =>
@@ -240,27 +272,25 @@ export const carries = (body: Sent['body'], { index, entry }: Subject): boolean 
   body.entriesTerm === entry?.term
 
 /** Returns the holder's first attempt that brought an entry to each follower, or else its last, and their answers. */
-export function replicationOf(facts: readonly LogFact[], subject: Subject): Sent[] {
-  const all = sentIn(facts).filter(({ to }) => to === subject.holder)
-  const attempts = carriersOf(facts, subject).filter(({ node }) => node === subject.holder)
-  const arrived = arrivedIn(facts)
-  const acks = all.filter(({ body }) => body.kind === 'append-accepted' && body.matchIndex >= subject.index)
-  const attemptsById = new Map(attempts.map(sent => [sent.message, sent]))
-  const received = firstPerLink([...arrived].flatMap(id => attemptsById.get(id) ?? []))
+export function replicationOf(facts: readonly LogFact[], subject: Subject, end = Infinity): Sent[] {
+  const attempts = carriersOf(facts, subject, end).filter(({ node }) => node === subject.holder)
+  const arrived = attempts
+    .flatMap(sent =>
+      factsOfMessage(facts, sent.message, end).flatMap(({ kind, n }) => (kind === 'delivered' ? { sent, n } : [])),
+    )
+    .toSorted((a, b) => a.n - b.n)
+  const received = firstPerLink([...new Set(arrived.map(({ sent }) => sent))])
   return lastPerLink([...attempts, ...received]).flatMap(carrier => {
-    const isAnswer = ({ node, body }: Sent): boolean => node === carrier.to && body.term === carrier.body.term
+    const answers = sentIn(sentInTerm(facts, carrier.body.term, end)).filter(
+      ({ node, to }) => node === carrier.to && to === subject.holder,
+    )
+    const acks = answers.filter(({ body }) => body.kind === 'append-accepted' && body.matchIndex >= subject.index)
     const prevIndex = carrier.body.kind === 'append-entries' ? carrier.body.prevLog.index : null
     // A later ack can overtake the first, and is then the one that the leader counted.
     const answer =
-      acks.find(ack => isAnswer(ack) && arrived.has(ack.message)) ??
-      acks.find(isAnswer) ??
-      all.find(
-        sent =>
-          isAnswer(sent) &&
-          sent.body.kind === 'append-rejected' &&
-          sent.body.prevLogIndex === prevIndex &&
-          sent.n > carrier.n,
-      )
+      acks.find(ack => hasArrived(facts, ack, end)) ??
+      acks[0] ??
+      answers.find(({ n, body }) => body.kind === 'append-rejected' && body.prevLogIndex === prevIndex && n > carrier.n)
     return answer === undefined ? [carrier] : [carrier, answer]
   })
 }
@@ -271,17 +301,17 @@ export function findLogChange(
   node: NodeId | null,
   { index, entry }: Subject,
   change: 'gains' | 'loses',
+  end?: FactNo,
 ) {
-  const own = facts.filter(fact => fact.node === node)
-  const writes = own.filter(fact => fact.kind === 'stored')
+  const writes = writesAt(facts, node, end).filter(fact => fact.kind === 'stored')
   const has = writes.map(({ disk }) => isSameEntry(disk.log[index - 1], entry))
   const gained = has.indexOf(true)
   const write = writes[change === 'gains' || gained < 0 ? gained : has.indexOf(false, gained)]
   if (write === undefined) return null
-  const carriers = new Set(carriersOf(facts, { index, entry, holder: null }).map(({ message }) => message))
+  const carriers = new Set(carriersOf(facts, { index, entry, holder: null }, end).map(({ message }) => message))
   const isBehind = ({ action, message }: Move): boolean =>
     change === 'gains' ? carriers.has(message ?? '') : action.kind === 'truncate-and-accept'
-  const move = own.findLast(fact => fact.n < write.n && fact.kind === 'acted' && isBehind(fact))
+  const move = facts.slice(0, write.n).findLast(fact => fact.node === node && fact.kind === 'acted' && isBehind(fact))
   const sent = sendingOf<ReplicatedLogFactTypes>(facts, move)
   return sent === undefined ? null : { sent, write }
 }
@@ -289,7 +319,7 @@ export function findLogChange(
 /** Returns the elections of other nodes that matter: those of a disputed term, or one that replaced the node. */
 export function rivalElections(incident: LogIncident) {
   const { node, decision, violation } = incident
-  const elections = listElections(historyOf(incident))
+  const elections = electionsUntil(incident)
   const isOther = ({ leader }: { leader: NodeId }): boolean => leader !== node
   if (isAboutElection(violation?.invariant) || violation?.invariant === 'leader-completeness')
     return elections.filter(({ term }) => term === violation?.values['term']).filter(isOther)
@@ -309,22 +339,20 @@ export function rivalElections(incident: LogIncident) {
 
 /** Returns the messages that brought an entry to the nodes of an incident, or failed to, and its client's request. */
 function journeyOf(incident: LogIncident, subject: Subject): LogFact[] {
-  const { node, witness } = incident
-  const history = historyOf(incident)
+  const { facts, node, witness } = incident
+  const end = historyEndOf(incident)
   const trigger = findTrigger(incident)
-  const carriers = carriersOf(history, subject).filter(({ to }) => to === node || to === trigger?.node)
-  const replication = replicationOf(
-    history.slice(0, (witness.find(isCommit) ?? findCommit(history, subject))?.n),
-    subject,
-  )
+  const carriers = carriersOf(facts, subject, end).filter(({ to }) => to === node || to === trigger?.node)
+  const commit = witness.find(isCommit) ?? findCommit(facts, subject, facts[end])
+  const replication = replicationOf(facts, subject, Math.min(end, commit?.n ?? end))
   if (trigger?.body.kind === 'append-entries' && incident.mistake === null && incident.violation === null) {
-    const resent = carriersOf(incident.facts.slice(history.length), subject).find(({ to }) => to === node)
-    const repair = findLogChange(incident.facts, node, subject, 'gains')?.sent ?? resent
+    const resent = carriersOf(facts, subject).find(({ n, to }) => n >= end && to === node)
+    const repair = findLogChange(facts, node, subject, 'gains')?.sent ?? resent
     return [...firstPerLink(carriers), ...(repair === undefined ? [] : [repair])]
   }
   if (trigger !== undefined) return [...firstPerLink(carriers), ...(witness.some(isCommit) ? replication : [])]
   const command = subject.entry?.command
-  const arrivals = history.filter(
+  const arrivals = factsOfKind(facts, 'requested', end).filter(
     fact =>
       fact.kind === 'requested' && fact.operation.client === command?.client && fact.operation.seq === command.seq,
   )
@@ -343,7 +371,7 @@ export function involvedFacts(incident: LogIncident, defaults: readonly LogFact[
     ...witness.filter(fact => fact.kind !== 'sent' || fact.body.kind !== 'append-entries').toReversed(),
     ...response.slice(0, findTrigger(incident) === undefined ? 0 : 1),
     ...(subject === null
-      ? votingOf(historyOf(incident), node, Number(violation?.values['term']))
+      ? votingOf(incident.facts, node, Number(violation?.values['term']), historyEndOf(incident))
       : journeyOf(incident, subject)),
     ...rivalElections(incident).flatMap(({ facts }) => facts),
   ]

@@ -4,7 +4,9 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import { subjectsOverlap } from '../../sim/model/incident.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { DELAY } from '../../sim/model/mistake.ts'
-import { factsBefore, historyOf, isAction, sentIn } from '../kit/incident-messages.ts'
+import { indexFacts } from '../kit/fact-index.ts'
+import { factsBefore, hasArrived, historyEndOf, isAction, sentIn } from '../kit/incident-messages.ts'
+import type { FactSpan } from '../kit/incident-messages.ts'
 import { violatedShardId } from './invariants.ts'
 import { shardIdOf } from './state.ts'
 import type { Message, ShardingTypes } from './state.ts'
@@ -28,9 +30,23 @@ export function subjectOf({ fact, operation, message }: SubjectQuery<ShardingTyp
   return about && 'shardId' in about ? String(about.shardId) : undefined
 }
 
+const sentAboutShard = indexFacts<ShardFact>(fact => {
+  if (fact.kind !== 'sent') return null
+  return fact.body.kind === 'move' ? fact.body.shard.shardId : 'shardId' in fact.body ? fact.body.shardId : null
+})
+const arrivalsOfMove = indexFacts<ShardFact>(fact =>
+  fact.kind === 'delivered' && fact.body.kind === 'move' ? `${fact.body.shard.shardId} ${fact.body.shard.epoch}` : null,
+)
+const sentOfKind = indexFacts<ShardFact>(fact => (fact.kind === 'sent' ? fact.body.kind : null))
+
 /** Returns the transmissions of a shard in one epoch to one node, and their acknowledgements. */
-export const messagesOfMove = (facts: readonly ShardFact[], { to, body: { shard } }: Move): Sent[] =>
-  sentIn(facts)
+export const messagesOfMove = (
+  facts: readonly ShardFact[],
+  { to, body: { shard } }: Move,
+  { start = 0, end }: FactSpan = {},
+): Sent[] =>
+  sentIn(sentAboutShard(facts, shard.shardId, end))
+    .filter(({ n }) => n >= start)
     .filter(sent => {
       const [about, recipient] = sent.body.kind === 'move' ? [sent.body.shard, sent.to] : [sent.body, sent.node]
       return 'epoch' in about && about.shardId === shard.shardId && about.epoch === shard.epoch && recipient === to
@@ -47,7 +63,9 @@ function isAboutLoad({ decision, mistake }: ShardIncident): boolean {
 export function findMove(incident: ShardIncident): Move | undefined {
   const { facts, node, decision, subject } = incident
   if (isAboutLoad(incident)) return undefined
-  const moves = facts.filter(isMove).filter(({ body }) => subjectsOverlap(subject, String(body.shard.shardId)))
+  const moves = sentOfKind(facts, 'move')
+    .filter(isMove)
+    .filter(({ body }) => subjectsOverlap(subject, String(body.shard.shardId)))
   if (node === null) return moves.findLast(({ n }) => n < decision.n)
   const received = moves.find(({ message }) => 'message' in decision && message === decision.message)
   // A shard leaves only after an fsync, and so possibly after the sender's next decision.
@@ -58,7 +76,7 @@ export function findMove(incident: ShardIncident): Move | undefined {
 /** Returns the transmissions of the shard that a node deleted too early. */
 export function missedMessages(incident: ShardIncident): Sent[] {
   const move = findMove(incident)
-  return move === undefined ? [] : messagesOfMove(historyOf(incident), move).filter(isMove)
+  return move === undefined ? [] : messagesOfMove(incident.facts, move, { end: historyEndOf(incident) }).filter(isMove)
 }
 
 /** Returns the reply that the harm contradicts: the write that the client complained of, or one in the witness. */
@@ -84,9 +102,9 @@ export function involvedFacts(incident: ShardIncident, defaults: readonly ShardF
   const own = sentIn(defaults).filter(sent => sent.node === node && sent.n > decision.n && violation === null)
   if (move === undefined) return [decision, ...replies, ...own]
   const { shard } = move.body
-  const past = historyOf(incident)
+  const end = historyEndOf(incident)
   // A correct decision is followed until the recipient acknowledges the shard.
-  const later = violation === null && mistake === null ? messagesOfMove(facts.slice(decision.n), move) : own
+  const later = violation === null && mistake === null ? messagesOfMove(facts, move, { start: decision.n }) : own
   const sequel = later.slice(
     0,
     Math.max(
@@ -94,17 +112,12 @@ export function involvedFacts(incident: ShardIncident, defaults: readonly ShardF
       later.findIndex(({ body }) => body.kind === 'move-ack'),
     ) + 1,
   )
-  const arrivals = past.filter(fact => fact.kind === 'delivered')
-  const next = arrivals
-    .filter(
-      ({ body }) =>
-        body.kind === 'move' && body.shard.shardId === shard.shardId && body.shard.epoch === shard.epoch + 1,
-    )
-    .filter((arrival, _, all) => arrival === all.find(other => other.node === arrival.node))
+  const next = arrivalsOfMove(facts, `${shard.shardId} ${shard.epoch + 1}`, end).filter(
+    (arrival, _, all) => arrival === all.find(other => other.node === arrival.node),
+  )
   // A retransmission that never arrived adds nothing to a violation.
-  const messages = messagesOfMove(past, move).filter(
-    (sent, index) =>
-      violation === null || index === 0 || !isMove(sent) || arrivals.some(({ message }) => message === sent.message),
+  const messages = messagesOfMove(facts, move, { end }).filter(
+    (sent, index) => violation === null || index === 0 || !isMove(sent) || hasArrived(facts, sent, end),
   )
   return [decision, ...replies, ...messages, ...sequel, ...next]
 }

@@ -3,6 +3,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
+import { factsOfKind } from '../kit/fact-index.ts'
 import { arrivalOfRequest, factsBefore } from '../kit/incident-messages.ts'
 import type { Mistake } from './protocol.ts'
 import type { AnswerDetails, TrueTimeFactTypes, TrueTimeTypes } from './state.ts'
@@ -69,8 +70,8 @@ export function repliesOf(incident: IncidentContext<TrueTimeTypes>): ReplyFact[]
   const { action, request } = decision
   const isOutcome = (fact: ReplyFact): boolean =>
     action.kind === 'answer-peer' ? carriesAnswer(fact, action) : fact.request === request
-  return facts
-    .slice(decision.n)
+  return factsOfKind(facts, 'replied')
+    .filter(({ n }) => n >= decision.n)
     .filter(fact => fact.kind === 'replied')
     .filter(isOutcome)
     .slice(0, 1)

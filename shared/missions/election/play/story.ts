@@ -7,9 +7,16 @@ import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import type { IncidentContext } from '../../../sim/model/incident.ts'
-import { findTrigger, historyOf, isAction, replyTo } from '../../kit/incident-messages.ts'
+import { findTrigger, isAction, replyTo } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
-import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
+import {
+  describeElection,
+  describeTermInFork,
+  describeVoter,
+  electionsUntil,
+  listElections,
+  roleState,
+} from '../../kit/raft-story.ts'
 import { safeguard } from '../../kit/play.ts'
 import { ignoredRestart, isAboutVotes, rivalElections } from '../blame.ts'
 import { holdsLease, isCandidate, isLeader, leaseExpiresAtMs, voteMistake } from '../protocol.ts'
@@ -75,9 +82,7 @@ function findHarm(incident: ElectionIncident) {
   const reply = witness.filter(fact => fact.kind === 'replied').find(fact => fact.node === node)
   if (violation?.invariant !== 'leader-serves' || reply === undefined) return null
   const { term } = reply.reply
-  const [winner, rival] = listElections(historyOf(incident)).filter(
-    other => other.term === term && other.leader !== node,
-  )
+  const [winner, rival] = electionsUntil(incident).filter(other => other.term === term && other.leader !== node)
   const values = { node, term, client: reply.client + 1, leader: winner && !rival ? winner.leader : null }
   return { code: 'unelected', values, facts: [reply] }
 }

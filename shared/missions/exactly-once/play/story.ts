@@ -4,6 +4,7 @@ import type { StoryText } from '#text/missions/exactly-once'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
+import { indexFacts } from '../../kit/fact-index.ts'
 import { isAction, sendingOf, sentIn } from '../../kit/incident-messages.ts'
 import { BLANK_LANE, safeguard } from '../../kit/play.ts'
 import { messagesOf, purchaseOf } from '../blame.ts'
@@ -19,6 +20,10 @@ const chargesFor = (charges: readonly Charge[], purchase: string | null): Charge
 
 const attemptsFor = (self: Self, purchase: string | null) =>
   pendingPayments(self).find(({ request }) => purchaseId(request.operation) === purchase)?.attempts
+
+const chargeArrivalsWithKey = indexFacts<PaymentFact>(fact =>
+  fact.kind === 'delivered' && fact.body.kind === 'charge' ? fact.body.key : null,
+)
 
 /** Returns the fsyncs of a ledger that has the purchase. */
 const ledgersWith = (facts: readonly PaymentFact[], purchase: string | null) =>
@@ -61,14 +66,13 @@ function describeKnowledge(self: Self, incident: PaymentIncident, t: StoryText['
 function describeContext(incident: PaymentIncident, t: StoryText): PaymentStatement[] {
   const { facts, decision, violation } = incident
   const purchase = purchaseOf(incident)
-  const [first] = ledgersWith(facts.slice(0, (violation ?? decision).n), purchase)
+  const [charge] = purchase === null ? [] : messagesOf(facts, purchase, violation ?? decision)
+  const [first] = charge === undefined ? [] : ledgersWith(facts.slice(charge.n, (violation ?? decision).n), purchase)
   const [entry] = chargesFor(first?.disk.ledger ?? [], purchase)
   if (first === undefined || entry === undefined || first.atMs >= (violation ?? decision).atMs) return []
   const charged = { text: t.charged({ bank: first.node, ...entry }), facts: [first] }
   const key = decision.kind === 'acted' && 'key' in decision.action ? decision.action.key : entry.key
-  const arrivals = facts
-    .slice(0, decision.n)
-    .filter(fact => fact.kind === 'delivered' && fact.body.kind === 'charge' && fact.body.key === key)
+  const arrivals = chargeArrivalsWithKey(facts, key, decision.n)
   if (arrivals.length < 2 || decision.node !== first.node) return [charged]
   return [charged, { text: t.repeated({ key, count: arrivals.length }), facts: arrivals }]
 }

@@ -3,6 +3,7 @@
 import type { LatencyBudgetText, StoryText } from '#text/missions/latency-budget'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
+import { factsOfMessage } from '../../kit/fact-index.ts'
 import { isAction, sendingOf, sentIn } from '../../kit/incident-messages.ts'
 import { BLANK_LANE, safeguard } from '../../kit/play.ts'
 import { endingOf, messagesOf, pageOf, partsMissingAt } from '../blame.ts'
@@ -55,13 +56,12 @@ function describeQueuing(incident: PageIncident, { story: t, view }: Text): Page
   const { facts, decision } = incident
   const page = pageOf(incident)
   if (page === undefined) return []
-  const past = facts.slice(page.n).filter(({ atMs }) => atMs <= decision.atMs)
   const missing = partsMissingAt(facts, page, decision)
   const messages = messagesOf(facts, page).filter(
     ({ atMs, body }) => atMs <= decision.atMs && missing.includes(body.part),
   )
   for (const { message, to, body } of messages) {
-    const queuing = past.find(fact => isAction(fact, 'enqueue') && fact.message === message)
+    const queuing = factsOfMessage(facts, message).find(fact => isAction(fact, 'enqueue') && fact.atMs <= decision.atMs)
     const isAnswered = messages.some(other => other.node === to && other.body.part === body.part)
     if (queuing !== undefined && !isAnswered)
       return [{ text: t.queued({ replica: to, part: view.theParts[body.part] }), facts: [queuing] }]

@@ -6,12 +6,13 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { Mistake } from '../../../sim/model/mistake.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
+import { factsOfKind } from '../../kit/fact-index.ts'
 import { factsBefore, replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { BLANK_LANE, messageOfAction, safeguard } from '../../kit/play.ts'
 import {
   acquisitionOf,
   cachedReadOf,
-  factsOf,
+  endOf,
   findPause,
   firstMessagesOf,
   handoverOf,
@@ -86,27 +87,30 @@ function describeKnowledge(self: Self, incident: LeaseIncident, t: StoryText['kn
 
 /** Says how the lock changed hands, or what an earlier client or write had achieved. */
 function describeContext(incident: LeaseIncident, t: StoryText['context']): LeaseStatement[] {
-  const facts = factsOf(incident)
+  const { facts } = incident
+  const end = endOf(incident)
   const { kind, token, newerToken, access } = topicOf(incident)
   if (kind === 'reply') {
     const [first] = incrementsIn([cachedReadOf(incident)?.missed, ...incident.witness])
     if (first === undefined || first.atMs === incident.decision.atMs) return []
     const { node, client, reply, atMs } = first
-    const ack = messagesOf(facts, 'write-ack', reply.token).find(({ body }) => body.count >= reply.count)
-    const isBatched = incrementsIn(facts).filter(other => other.node === node && other.atMs === atMs).length > 1
+    const ack = messagesOf(facts, 'write-ack', reply.token, { end }).find(({ body }) => body.count >= reply.count)
+    const isBatched =
+      incrementsIn(factsOfKind(facts, 'replied', end)).filter(other => other.node === node && other.atMs === atMs)
+        .length > 1
     return [{ text: t.answered({ ...reply, node, client: client + 1, isBatched }), facts: [ack ?? [], first].flat() }]
   }
   const [sent] = kind === 'duplicate' && access ? repliesToWrite(facts.slice(0, incident.decision.n), access) : []
   if (sent)
     return [{ text: t.answeredOnce({ ...sent, token, wasStored: sent.body.kind === 'write-ack' }), facts: [sent] }]
-  const handover = handoverOf(facts, token, newerToken)
+  const handover = handoverOf(facts, token, newerToken, end)
   const [grant, next] = messagesOf(handover, 'granted')
   if (grant === undefined) return []
   if (kind !== 'fence' || next === undefined) return [{ text: t.granted({ ...grant, ...grant.body }), facts: [grant] }]
   const hadExpired = next.body.grantedAtMs >= grant.body.grantedAtMs + grant.body.leaseMs
   const wasReleased = messagesOf(handover, 'release').some(({ atMs }) => atMs < grant.atMs + grant.body.leaseMs)
-  const end = wasReleased ? 'released' : hadExpired ? 'expired' : 'none'
-  return [{ text: t.passedOn({ ...next, ...next.body, holder: grant.to, end }), facts: [next] }]
+  const ending = wasReleased ? 'released' : hadExpired ? 'expired' : 'none'
+  return [{ text: t.passedOn({ ...next, ...next.body, holder: grant.to, end: ending }), facts: [next] }]
 }
 
 /** The file server acknowledges a duplicate of its latest writer's without storing it, even if the count is lower. */
@@ -162,7 +166,7 @@ function describeAlternative(
       const [first] = messagesOf(fork, 'granted', token)
       if (first === undefined) return null
       if (next === undefined) return { text: t.onlyHolder({ holder: first.to }), facts: [] }
-      const release = firstMessagesOf(fork.slice(0, next.n), token, 'release')
+      const release = firstMessagesOf(fork, token, ['release'], { end: next.n })
       if (release.length === 0 && next.body.grantedAtMs < first.body.grantedAtMs + first.body.leaseMs) return null
       return {
         text: t.grantedLater({ to: next.to, holder: first.to, wasReleased: release.length > 0 }),
@@ -181,7 +185,7 @@ function describeAlternative(
       const client = own.client + 1
       if (same === undefined || same.reply.token === null)
         return same ? null : { text: t.waited({ client, ...own.reply }), facts: [] }
-      const accesses = firstMessagesOf(fork, same.reply.token, 'read-reply', 'write', 'write-ack')
+      const accesses = firstMessagesOf(fork, same.reply.token, ['read-reply', 'write', 'write-ack'])
       return {
         text: t.written({ client, ...same.reply }),
         facts: [...acquisitionOf(fork, same.reply.token), ...accesses, same],

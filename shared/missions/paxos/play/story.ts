@@ -68,9 +68,9 @@ function describeIgnoredReport({ facts, node, decision, mistake }: PaxosIncident
   const move = decisionIn(decision)
   if (mistake?.code !== 'tooFewPromises' || move?.kind !== 'propose') return []
   const reported = move.highestReport?.value ?? move.value
-  const accept = messagesOf(facts.slice(decision.n), move.flight).find(
-    sent => sent.node === node && sent.body.kind === 'accept',
-  )
+  const accept = messagesOf(facts, move.flight)
+    .filter(({ n }) => n >= decision.n)
+    .find(sent => sent.node === node && sent.body.kind === 'accept')
   if (reported === move.value || accept === undefined) return []
   const text = t.ignoredReport({ node: accept.node, value: t.gates[move.value], reported: t.gates[reported] })
   return [{ text, facts: [accept] }]

@@ -3,6 +3,7 @@
 import type { StoryText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import { indexFacts } from '../../kit/fact-index.ts'
 import { arrivalOfRequest, ownRequestOf, replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { safeguard } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
@@ -141,6 +142,10 @@ function describeQuorums({ facts }: StoreIncident, older: Reply, t: StoryText): 
   return [{ text: t.noOverlap({ readQuorum, writeQuorum, replicas }), facts: [arrival] }]
 }
 
+const storesOfOperation = indexFacts<StoreFact>(fact =>
+  fact.kind === 'sent' && fact.body.kind === 'store' ? fact.body.operationId : null,
+)
+
 function describeContext(incident: StoreIncident, t: StoryText): Statement<QuorumStoreTypes>[] {
   const { facts, request } = incident
   const { newer, older } = findConflict(incident) ?? {}
@@ -151,9 +156,7 @@ function describeContext(incident: StoreIncident, t: StoryText): Statement<Quoru
       : [{ text: t.earlier(valuesOf(facts, newer)), facts: [newer] }]
   const quorums = incident.node === null ? describeQuorums(incident, older, t) : []
   if (quorums.length > 0) return [...missed.slice(0, 1), ...quorums]
-  const [newerStore, olderStore] = [newer, older].map(({ reply }) =>
-    sentIn(facts).find(({ body }) => body.kind === 'store' && body.operationId === reply.version[1]),
-  )
+  const [newerStore, olderStore] = [newer, older].map(({ reply }) => storesOfOperation(facts, reply.version[1]).at(0))
   if (older.reply.kind !== 'value' || newerStore === undefined || olderStore === undefined) return missed
   if (olderStore.n < newerStore.n && older.reply.version[0] < newer.reply.version[0]) return missed
   const labelOf = ({ reply }: Reply): string => versionLabel(incident, reply.key, reply.version)

@@ -6,7 +6,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findTrigger, historyOf, isAction, sentIn } from '../../kit/incident-messages.ts'
+import { findTrigger, historyEndOf, isAction, sentIn } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
 import { safeguard } from '../../kit/play.ts'
@@ -193,7 +193,7 @@ function describeFate(incident: LogIncident, subject: Subject, t: Text): LogStat
   const isRepair = mistake === null && violation === null && holder !== node
   const change = isRepair
     ? findLogChange(facts, node, subject, 'gains')
-    : findLogChange(historyOf(incident), holder, subject, 'loses')
+    : findLogChange(facts, holder, subject, 'loses', historyEndOf(incident))
   if (change === null) return []
   const values = { node: change.write.node, leader: change.sent.node, index }
   return [{ text: (isRepair ? t.caughtUp : t.overwritten)(values), facts: [change.sent, change.write] }]
@@ -210,7 +210,8 @@ function describeContext(incident: LogIncident, t: Text): LogStatement[] {
       return describeElection(election, t.raft)
     return { text: t.electedWithout({ ...election, holder, index }), facts: election.facts }
   })
-  const commit = violation && violation.invariant !== 'log-matching' && findCommit(historyOf(incident), subject)
+  const commit =
+    violation && violation.invariant !== 'log-matching' && findCommit(facts, subject, facts[historyEndOf(incident)])
   const commits =
     commit && commit.n !== decision.n ? [{ text: t.committed({ node: commit.node, index }), facts: [commit] }] : []
   return [...describeFate(incident, subject, t), ...commits, ...elections]

@@ -7,7 +7,8 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import type { IncidentContext } from '../../../sim/model/incident.ts'
-import { arrivalOfRequest, replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { indexFacts } from '../../kit/fact-index.ts'
+import { arrivalOfRequest, replyTo } from '../../kit/incident-messages.ts'
 import { safeguard } from '../../kit/play.ts'
 import { isMove, repliesOf } from '../blame.ts'
 import type { ReplyFact } from '../blame.ts'
@@ -80,6 +81,10 @@ function describeKnowledge(self: Self, incident: TimeIncident, { knowledge: t }:
   return action?.kind === 'commit' ? t.commit({ ...action, node }) : t.ready({ node })
 }
 
+const sentReads = indexFacts<TimeFact>(fact =>
+  fact.kind === 'sent' && fact.body.kind === 'read' ? fact.body.readId : null,
+)
+
 /** Tells the earlier of two conflicting requests, and why a later read was ordered before it. */
 function describeContext(incident: TimeIncident, t: StoryText): Statement<TrueTimeTypes>[] {
   const { facts, decision } = incident
@@ -88,9 +93,7 @@ function describeContext(incident: TimeIncident, t: StoryText): Statement<TrueTi
   const earlier = first === replyTo(facts, decision) ? [] : [{ text: t.earlier(valuesOf(first)), facts: [first] }]
   const written = first.reply.version.timestamp
   if (second.reply.kind !== 'value' || !second.reply.isCurrent || second.reply.timestamp >= written) return earlier
-  const forwarded = sentIn(facts).find(
-    ({ body }) => body.kind === 'read' && body.readId === `${second.node}${second.local}`,
-  )
+  const [forwarded] = sentReads(facts, `${second.node}${second.local}`)
   return [...earlier, { text: t.laterRead({ ...valuesOf(second), written }), facts: [forwarded ?? second] }]
 }
 
