@@ -3,7 +3,7 @@
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
-import type { LaneState } from '../sim/model/view/screen.ts'
+import type { LaneBadge } from '../sim/model/view/screen.ts'
 import { isCardNote } from '../sim/model/wait.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { cloneJson, sameJson } from '../util/json.ts'
@@ -14,7 +14,7 @@ export interface Segment {
   fromMs: SimMs
   toMs: SimMs
   /** Null while the node is down. A paused node keeps its state. */
-  state: LaneState | null
+  state: LaneBadge | null
   /** The node's first fact at `fromMs`, which need not be the cause of the change. Null for the first segment. */
   firstFact: Fact | null
 }

@@ -188,6 +188,10 @@ async function reviewRound({ instructor, projector }: Classroom, recording: stri
   await stepThroughStory(instructor, projector, 'What if')
   await capture('story', projector)
   const replay = await open(`/replay/${recording}`)
+  await replay.locator('.lanes-bar.is-fault').first().click()
+  await replay.locator('.stage[aria-busy="false"] canvas').waitFor()
+  await capture('overview', replay)
+  await replay.locator('.replay-row[data-tone="harm"]').first().click()
   await replay.locator('.replay-panes [data-mark="wrong"]').waitFor()
   await capture('replay', replay)
 }

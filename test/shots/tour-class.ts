@@ -288,6 +288,8 @@ async function tourReplay({ url, instructor, view: page, capture }: ClassTour): 
   await page.getByRole('radio', { name: replayTextIn('es').panes.views.picture }).click()
   await showStage(page)
   await capture('replay-stage', page, true, SMALL_LAPTOPS)
+  await page.getByRole('radio', { name: replayTextIn('es').list.cluster }).click()
+  await capture('replay-overview', page, true, screens)
 }
 
 /** Tours the dialogs that need a particular history, and the pages that no other part visits. */

@@ -8,7 +8,7 @@ import { OVERDUE_AFTER_MS } from '#shared/sim/model/availability.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, RequestId, SimMs } from '#shared/sim/model/types.ts'
-import type { LaneState } from '#shared/sim/model/view/screen.ts'
+import type { LaneBadge } from '#shared/sim/model/view/screen.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
 import { texts } from '#text/lanes'
 import { listFaults } from '../cluster/listed-faults.ts'
@@ -32,7 +32,7 @@ export interface Span {
 
 /** A segment of a lane. `shortText` stands in where `text` does not fit, and may be empty. */
 export interface StateSpan extends Span {
-  fill: LaneState['fill'] | 'down'
+  fill: LaneBadge['fill'] | 'down'
   shortText: string
 }
 

@@ -22,7 +22,7 @@ import type { Mistake } from '../../sim/model/mistake.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { InboxMessage, MissionTypes, NodeEvent, PendingRequest, Self, TimingsOf } from '../../sim/model/types.ts'
 import type { MissionPlay } from '../../sim/model/view/play.ts'
-import type { Cue, LaneState, Lesson, NodeBadge, TimedText } from '../../sim/model/view/screen.ts'
+import type { Cue, LaneBadge, Lesson, NodeBadge, TimedText } from '../../sim/model/view/screen.ts'
 import { mapValues } from '../../util/map-values.ts'
 import type { MetricDefinition } from './checks.ts'
 import { defaultSpeed } from './defaults.ts'
@@ -97,7 +97,7 @@ export interface ViewDefinition<S extends MissionTypes> extends Pick<
 > {
   badge(self: Self<S>): Omit<NodeBadge, 'isLeader'> & { isLeader?: boolean }
   /** Default: the badge. Give one if the badge changes too often to be read over a whole round. */
-  lane?(self: Self<S>): Omit<LaneState, 'isLeader'> & { isLeader?: boolean }
+  lane?(self: Self<S>): Omit<LaneBadge, 'isLeader'> & { isLeader?: boolean }
   /** Default: `describeOperation`. */
   describeRequest?: MissionView<S>['describeRequest']
   /** The text of each invariant, by id. Pass the catalogue's entries, unless a sentence needs computed arguments. */

@@ -2,7 +2,7 @@
 // and a lesson. See docs/contributors/writing-a-mission.md.
 
 import type { FaultParams } from './fault.ts'
-import type { Counterfactual, LaneState, Lesson, NodeBadge, TimedText } from './view/screen.ts'
+import type { Counterfactual, LaneBadge, Lesson, NodeBadge, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
 import type { StagesDefinition } from './stages.ts'
@@ -217,7 +217,7 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
    */
   badgeOfSubject?(disk: Partial<S['disk']>, subject: string): Partial<NodeBadge>
   /** Summarises a running node's true state for its lane. It must not read the node's clock. */
-  lane(self: Self<S>): LaneState
+  lane(self: Self<S>): LaneBadge
   describeBadge(summary: NodeBadge['summary']): string
 }
 

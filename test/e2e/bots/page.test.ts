@@ -11,6 +11,7 @@ import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, PHONE_VIEWPORT, setUpApp, SHORT_VIEWPORT } from '../browser.ts'
 import { chooseFaults } from '../instructor/steps.ts'
 import { tabTo } from '../puzzles/steps.ts'
+import { showMistake } from '../replay/steps.ts'
 import { hurryBots, list, openReplayWith, quickFault, waitForBots } from './steps.ts'
 
 /** Longer than a whole run at the highest speed. */
@@ -37,6 +38,7 @@ describe.skipIf(isMissing('chromium'))('a cluster of bots', () => {
     await page.locator('.live-incident', { hasText: /stale read/i }).waitFor(RUN)
     await page.getByText(texts.hints.cure).waitFor()
     const replay = await openReplayWith(button(page, texts.endAndReplay))
+    await showMistake(replay)
     await replay.locator('.replay-account [data-part=decision]').waitFor()
     expect(await replay.locator('body').innerText()).not.toMatch(/student|score/i)
     await replay.close()

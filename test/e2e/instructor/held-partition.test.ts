@@ -126,6 +126,13 @@ describe.skipIf(isMissing('headless'))('a partition that the instructor holds', 
     expect(recorded[0]?.counts).toMatchObject({ dropped: POSITIVE, unserved: POSITIVE, exposed: POSITIVE })
     expect(live).toEqual(recorded.map(({ counts }) => counts))
     const replay = await app.visit(`/replay/${recordings[0]?.id}`)
-    await expect.poll(() => readCounts(replay.locator('.replay-row[data-row^="fault-"]'))).toEqual(live)
+    await replay.locator('.replay-overview').waitFor()
+    const replayed = []
+    for (const row of await replay.locator('.replay-row[data-row^="fault-"]').all()) {
+      await row.click()
+      await replay.locator(`.replay-overview[data-moment="${await row.getAttribute('data-row')}"]`).waitFor()
+      replayed.push(...(await readCounts(replay.locator('.replay-headline small'))))
+    }
+    expect(replayed).toEqual(live)
   })
 })

@@ -38,7 +38,7 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
     await page.goto(
       app.served.url + (await page.getByRole('link', { name: betweenText.openReplay }).getAttribute('href')),
     )
-    await page.locator('.replay-panes [data-mark="wrong"], .replay-account [data-part="harm"]').first().waitFor()
+    await page.locator('.lanes-bar.is-fault').first().waitFor()
     await press(replayText.projector.start)
     await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true)
   })

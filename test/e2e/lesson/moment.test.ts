@@ -14,6 +14,7 @@ import { TestClock } from '../../server/harness/clock.ts'
 import { joinMessyClass } from '../../server/harness/messy-class.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, setUpApp } from '../browser.ts'
+import { showMistake } from '../replay/steps.ts'
 
 const SEEN = '.projector-moment [data-side="saw"] .board-picture'
 const TRUTH = '.projector-moment [data-side="truth"]'
@@ -55,7 +56,7 @@ describe('a moment of a past round as a question', () => {
     const projector = await openTab(`/projector#${opened.code}.${opened.secret}`)
     const replay = await openTab(`/replay/${recordingId}`)
     const student = await app.visit(`/play?code=${opened.code}#name=${studentName}`)
-    await replay.locator('.moment-options').waitFor()
+    await showMistake(replay)
     return { view, projector, replay, student }
   }
 

@@ -20,7 +20,7 @@ import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { visibleControls } from '../instructor/steps.ts'
 import { playAnnotatedRound, QUESTION } from './annotated-round.ts'
-import { chooseFromMenu, openRecording, openStory, showDiagram } from './steps.ts'
+import { chooseFromMenu, openRecording, openStory, showDiagram, showMistake } from './steps.ts'
 
 /** Apart from the rows of the list. */
 const CONTROLS_MAX = 18
@@ -115,7 +115,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
   })
 
   test("fits a mistake, its diagram and its story's last step in Spanish, with few controls", async () => {
-    const page = await open(careless, '?lang=es')
+    const page = await showMistake(await open(careless, '?lang=es'))
     const controls = await visibleControls(page)
     expect(controls.filter(name => !/^\d+:\d\d/.test(name)).length, controls.join(' | ')).toBeLessThanOrEqual(
       CONTROLS_MAX,
@@ -132,13 +132,13 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
   })
 
   test('shows one pane at a time on a phone', async () => {
-    const page = await open(careless)
+    const page = await showMistake(await open(careless))
     await page.setViewportSize(PHONE_VIEWPORT)
     const visiblePanes = () =>
       Promise.all(['.replay-list', '[data-side="saw"]', '[data-side="truth"]'].map(it => page.locator(it).isVisible()))
     await page.getByRole('radio', { name: texts.list.label }).click()
     expect(await visiblePanes()).toEqual([true, false, false])
-    await page.locator('.replay-row').last().click()
+    await page.locator('.replay-row[data-tone="harm"]').first().click()
     expect(await visiblePanes()).toEqual([false, true, false])
     await page.getByRole('radio', { name: texts.panes.truth }).click()
     expect(await visiblePanes()).toEqual([false, false, true])

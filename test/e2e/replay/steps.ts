@@ -10,10 +10,17 @@ const asFile = (recording: Recording) => ({
   buffer: Buffer.from(encodeRecording(recording)),
 })
 
-/** Opens a recording on the empty replay page, and waits for its first moment. */
+/** Opens a recording on the empty replay page, and waits for its first view. */
 export async function openRecording(page: Page, recording: Recording): Promise<Page> {
   await page.locator('input[type="file"]').setInputFiles(asFile(recording))
   await page.locator('.replay-panes').waitFor()
+  return page
+}
+
+/** Chooses the first harmful mistake of the cluster's list, and waits for its two panes. */
+export async function showMistake(page: Page): Promise<Page> {
+  await page.locator('.replay-row[data-tone="harm"]').first().click()
+  await page.locator('[data-side="saw"]').waitFor()
   return page
 }
 
@@ -26,7 +33,7 @@ export async function openStory(page: Page): Promise<Page> {
 
 /** Switches the truth to the sequence diagram, in any language. */
 export async function showDiagram(page: Page): Promise<void> {
-  await page.locator('[data-side="truth"]').getByRole('radio').last().click()
+  await page.locator('[data-side="truth"], .replay-headline').getByRole('radio').last().click()
   await page.locator('.replay-diagram .seq-drawing').waitFor()
 }
 

@@ -5,6 +5,7 @@ import type { Locator, Page } from 'playwright-core'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import { texts as homeText } from '#text/class-home'
+import { texts as lanesText } from '#text/lanes'
 import { texts } from '#text/replay'
 import { isMissing } from '../../helpers/needs.ts'
 import { expectOk, joinAt, openClassAt, startTestServer } from '../../server/harness/classroom.ts'
@@ -112,8 +113,11 @@ describe.skipIf(isMissing('chromium'))("the replay of last week's messy round", 
     const user = createUser()
     const replay = await user.open(link)
     await user.click(replay.getByRole('button', { name: texts.projector.start }))
+    await projector.locator('.replay-projected .lanes-mark.is-mistake').first().waitFor()
+    await expectAnonymous()
+    await user.click(replay.locator('.replay-row[data-tone="harm"]').first())
     await projector.locator('.replay-projected h1', { hasText: /What should node \w do\?/ }).waitFor()
-    expect(await projector.locator('[data-mark], [data-side="truth"] .board-picture, .timeline').count()).toBe(0)
+    expect(await projector.locator('[data-mark], [data-side="truth"] .board-picture, .lanes').count()).toBe(0)
     expect(await projector.locator('.replay-account').isVisible()).toBe(false)
     await expectAnonymous()
     await user.click(replay.getByRole('button', { name: texts.playback.reveal }))
@@ -125,6 +129,13 @@ describe.skipIf(isMissing('chromium'))("the replay of last week's messy round", 
     await projector.locator('.replay-projected .story-step .seq-drawing').waitFor()
     await expectAnonymous()
     expect(user.clickCount).toBeLessThanOrEqual(5)
+
+    // B blanks the projector from either window.
+    const blank = projector.locator('.replay-projected[data-blank]')
+    await replay.keyboard.press('b')
+    await blank.waitFor()
+    await projector.keyboard.press('b')
+    await blank.waitFor({ state: 'detached' })
 
     // A clicker works in the projector's window, and the projector follows to a student of another cluster.
     await projector.keyboard.press('PageDown')
@@ -151,7 +162,28 @@ describe.skipIf(isMissing('chromium'))("the replay of last week's messy round", 
     await projector.locator('.replay-projected').waitFor({ state: 'detached' })
   })
 
-  test('shows a student their partition from both sides within three clicks, also after a reload', async () => {
+  test("shows a student no classmate's score or answer, in the lists or in the lanes", async () => {
+    const readMistakes = (page: Page) =>
+      page.locator('.lanes li', { hasText: lanesText.mistakes }).locator('b').allTextContents()
+    const instructor = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
+    await instructor.locator('.instructor').waitFor()
+    await instructor.goto(`${app.served.url}/replay/${recordings[0]!.id}`)
+    await instructor.locator('.replay-overview').waitFor()
+    expect((await readMistakes(instructor)).length).toBeGreaterThan(2)
+
+    const page = await app.visit('/privacy')
+    await storeSeat(page, { ...opened, token: tokens.get('A')! })
+    await page.goto(`${app.served.url}/replay/${recordings[0]!.id}#show=cluster&t=0`)
+    await page.locator('.replay-overview').waitFor()
+    expect((await readMistakes(page)).filter(heading => heading !== 'Node A:')).toEqual([])
+    for (const node of ['B', 'C', 'D', 'E']) {
+      await page.getByRole('radio', { name: node, exact: true }).click()
+      await page.getByText(texts.list.onlyOwn).waitFor()
+      expect(await page.locator('.replay-score, .replay-row-verdict, [data-mark]').count()).toBe(0)
+    }
+  })
+
+  test('shows a student their partition from both sides within four clicks, also after a reload', async () => {
     const page = await app.visit('/privacy')
     await storeSeat(page, { ...opened, token: tokens.get('A')! })
     await page.goto(`${app.served.url}/replay/${recordings[0]!.id}`)
@@ -164,12 +196,13 @@ describe.skipIf(isMissing('chromium'))("the replay of last week's messy round", 
     await page.locator('.replay-score').waitFor()
     await user.click(page.getByRole('radio', { name: texts.list.cluster }))
     await user.click(page.locator('.replay-row', { hasText: 'A B | C D E' }).first())
+    await user.click(page.getByRole('radio', { name: 'A', exact: true }))
     await expectSide('A')
     expect(await page.locator('[data-side="saw"] .board-picture').textContent()).toContain('you')
     await user.click(page.getByRole('radio', { name: 'D', exact: true }))
     await expectSide('D')
     expect(await page.locator('[data-side="saw"] .board-picture').textContent()).not.toMatch(/you/i)
-    expect(user.clickCount).toBeLessThanOrEqual(3)
+    expect(user.clickCount).toBeLessThanOrEqual(4)
     await page.waitForURL(/node=D/)
     await page.reload()
     await expectSide('D')

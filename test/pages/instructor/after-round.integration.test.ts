@@ -39,7 +39,7 @@ describe('the instructor view after a round', () => {
     const { view } = await openDebrief()
     await view.user.click(await view.find('.cluster-row', /^Plover.*Not safe: \d+ violation/))
     await view.find('.cluster-summary', VIOLATION)
-    await view.find('a[href*="#decision="]', betweenText.openReplay)
+    await view.find('a[href*="/replay/"]', betweenText.openReplay)
   })
 
   test('leaves the round out of the results, and counts it again from the class home', async () => {
@@ -60,11 +60,12 @@ describe('the instructor view after a round', () => {
     await view.find('.count-round [role="alert"]')
   })
 
-  test('links to the moment of a violation in the replay', async () => {
+  test('links to the replay of the selected cluster, which lists its violation', async () => {
     const { view } = await openDebrief()
     await view.user.click(await view.find('.cluster-row', /^Plover.*Not safe: \d+ violation/))
-    await view.user.click(await view.find('a[href*="#decision="]', betweenText.openReplay))
+    await view.user.click(await view.find('a[href*="/replay/"]', betweenText.openReplay))
     const replay = view.profile.tabs[1]!
+    await replay.user.click(await replay.find('.replay-row[data-tone="harm"]'))
     await replay.find('.replay-account [data-part="harm"]', VIOLATION)
   })
 
@@ -155,10 +156,10 @@ describe('the instructor view after a round', () => {
       return { view, instructor }
     }
 
-    test("reaches yesterday's violation with the second click", async () => {
+    test("shows yesterday's violation with the second click", async () => {
       const { view } = await openFromStartPage()
       await view.click('link', homeText.replayOf({ round: 1 }))
-      await view.profile.tabs[1]!.find('.replay-account [data-part="harm"]')
+      await view.profile.tabs[1]!.find('.lanes-mark.is-violation')
       await view.profile.tabs[1]!.waitForText('Plover')
     })
 

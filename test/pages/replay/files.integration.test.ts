@@ -56,7 +56,11 @@ describe('a recording of an older mission version', () => {
     await tab.reload()
     await tab.waitForText(texts.earlierRound)
     await waitForDigest(tab)
+    await tab.find('.lanes-mark.is-violation')
+    expect(tab.all('.lanes-node')).toEqual([])
+    await tab.user.click(await tab.find('.replay-row[data-tone="harm"]'))
     await tab.find('.replay-headline', 'was violated')
+    await tab.click('radio', 'A')
     await tab.find('[data-side="saw"]', texts.panes.noState)
     await showDiagram(tab)
   })
@@ -85,6 +89,7 @@ describe('a recording of an older mission version', () => {
   test("shows only the facts of a file that today's rules reproduce", async () => {
     const tab = await openReplay(site, reproducible.text)
     expect(tab.texts('.replay-row[data-tone="harm"] small')).toEqual(['2 violations recorded', '1 violation recorded'])
+    await tab.click('radio', 'A')
     await tab.find('[data-side="saw"]', texts.panes.noState)
     expect(tab.all('button', texts.story.open)).toEqual([])
   })
@@ -120,7 +125,7 @@ describe('the replay page', () => {
     const lines = encodeRecording(eager).split('\n').with(-3, 'scratched')
     const tab = await openReplay(site, lines.join('\n'))
     await tab.waitForText(texts.damaged({ damage: `Line ${lines.length - 2} is damaged` }))
-    await tab.find('.board-picture')
+    await tab.find('.lanes-bar')
     await tab.find('.replay-name[data-digest-ok="true"]')
   })
 

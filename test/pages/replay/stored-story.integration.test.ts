@@ -21,7 +21,7 @@ describe('the story that a class discussed', () => {
 
   test.each([
     // With another seed the replay diverges, as it does under other rules.
-    ['mission', { missionVersion: 0, seed: 99 }, texts.panes.noState],
+    ['mission', { missionVersion: 0, seed: 99 }, texts.earlierRound],
     ['simulation', { simVersion: 1 }, texts.onlyStored],
   ])('is linked from the class home, and opens the replay after an update of the %s', async (_, header, rest) => {
     outdated = {}
@@ -30,14 +30,13 @@ describe('the story that a class discussed', () => {
     const view = await openView()
     await view.click('button', frameText.home)
     const summary = await view.find('.past-incident summary')
-    const { pathname, hash } = await view.findControl<HTMLAnchorElement>('link', homeText.replayOf({ round: 1 }))
-    expect(hash).toMatch(/^#decision=\d/)
+    const { pathname } = await view.findControl<HTMLAnchorElement>('link', homeText.replayOf({ round: 1 }))
 
     outdated = header
-    for (const path of [pathname, pathname + hash]) {
+    for (const path of [pathname, `${pathname}#step=1`]) {
       const replay = await view.profile.visit(path)
       await replay.waitForText(rest)
-      await replay.press('s')
+      if (path === pathname) await replay.press('s')
       await replay.find('.story-step .seq-drawing')
       const title = replay
         .texts('.replay-headline h2, h2.replay-headline')

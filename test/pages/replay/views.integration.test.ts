@@ -36,9 +36,10 @@ describe('a replay with violations', () => {
     analysis = analyse(mission, recording)
   })
   const best = () => analysis.story.incident!
+  const openBest = () => openReplay(site, recording, `#decision=${best().id}`)
 
-  test('opens on the best incident, with its card, the marked options and the reason', async () => {
-    const tab = await openReplay(site, recording)
+  test('shows an incident with its card, the marked options and the reason', async () => {
+    const tab = await openBest()
     const { title, decision } = describeIncident(best(), mission)
     await tab.find('.replay-headline', title)
     await tab.find('[data-side="saw"] [data-tone="wrong"]', momentText.pressed({ isOwn: false, verdict: 'unsafe' }))
@@ -46,7 +47,7 @@ describe('a replay with violations', () => {
     await tab.find('[data-side="truth"]', plain(decision!.sentence))
   })
 
-  test('leads through the story with Space, and then returns to the moment', async () => {
+  test("leads from the overview through the round's story with Space, and then to its moment", async () => {
     const tab = await openReplay(site, recording)
     await tab.press('s')
     for (const { sentence } of analysis.story.steps) {
@@ -57,7 +58,7 @@ describe('a replay with violations', () => {
   })
 
   test("lists a node's scored answers under its score, and keeps the chosen one across a reload", async () => {
-    const tab = await openReplay(site, recording)
+    const tab = await openBest()
     const { moves } = analysis.results.studentScore(1)!
     await tab.click('radio', 'B')
     await tab.find('.replay-score', formatScoredMoves(moves))
@@ -79,7 +80,7 @@ describe('a replay with violations', () => {
   })
 
   test('marks the mistake in the diagram, and reads both panes as text', async () => {
-    const tab = await openReplay(site, recording)
+    const tab = await openBest()
     await showDiagram(tab)
     await tab.find('.seq-drawing', storyText.labels.mistake)
     for (const name of [texts.tools.menu, sequenceText.showText]) await tab.click('button', name)
@@ -87,24 +88,28 @@ describe('a replay with violations', () => {
     await tab.find('[data-side="saw"] .moment-summary')
   })
 
-  test('plays with Space up to the next mistake', async () => {
+  test('plays on past a mistake with Space', async () => {
     const tab = await openReplay(site, recording, `#t=${best().decision.atMs - 300}`)
     await tab.press(' ')
     await tab.advance(1_000)
-    await tab.find(`.replay-panes[data-moment="${best().id}"]`)
-    await tab.findControl('button', texts.playback.play)
+    expect(Number((await tab.find('.lanes-cursor')).getAttribute('aria-valuenow'))).toBeGreaterThan(
+      best().decision.atMs / 1_000 + 1,
+    )
+    await tab.findControl('button', texts.playback.pause)
   })
 
   test("takes the projector's layout if no projector view answers, and covers the answer at first", async () => {
-    const tab = await openReplay(site, recording)
+    const tab = await openBest()
     await tab.click('button', texts.projector.start)
     await tab.advance(1_000)
     await tab.find('.replay-projected h1', texts.projector.question({ node: best().node! }))
-    expect(tab.all('[data-mark], .replay-list, .timeline, [data-side="truth"] .board-picture')).toEqual([])
+    expect(tab.all('[data-mark], .replay-list, .lanes, [data-side="truth"] .board-picture')).toEqual([])
     await tab.press('{PageDown}')
     await tab.find('.replay-projected [data-mark="wrong"]')
     await tab.advance(500)
     expect(tab.url.hash).toContain('projector=answer')
+    await tab.press('b')
+    await tab.find('.replay-projected[data-blank]')
     await tab.press('{Escape}')
     await tab.find('.replay-list')
   })

@@ -4,7 +4,7 @@ import { missions } from '#shared/missions/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { LaneState, NodeBadge } from '#shared/sim/model/view/screen.ts'
+import type { LaneBadge, NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
@@ -25,7 +25,7 @@ function sampleBadges(id: string, options: Partial<HeadlessOptions> = {}) {
   const facts: Fact[] = []
   const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, plan.seed, settings)
   const pending = [...inputs]
-  const samples: { atMs: number; self: Self; badge: NodeBadge; text: string; lane: LaneState; laneText: string }[] = []
+  const samples: { atMs: number; self: Self; badge: NodeBadge; text: string; lane: LaneBadge; laneText: string }[] = []
   for (let atMs = 0; atMs < DURATION_MS; atMs += 1_000) {
     while (pending[0] !== undefined && pending[0].atMs <= atMs) sim.submit(pending.shift()!)
     sim.runUntil(atMs)

@@ -9,7 +9,7 @@ import { InvariantStatusIcon, NewTabLink } from '../../../components/index.ts'
 import { pathTo } from '../../../navigation/paths.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts } from '#text/between-rounds'
-import { fragmentLeadingTo, replayFragment } from '../../../model/replay/address.ts'
+import { fragmentLeadingTo } from '../../../model/replay/address.ts'
 import { describeLoadState } from '../../../model/load-state.ts'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { ClusterList } from '../frame/cluster-list.tsx'
@@ -102,19 +102,14 @@ export function PageLink({ session, lobby, played, selected }: PageLinkProps) {
 }
 
 /**
- * Returns the replay of the story under discussion, unless a cluster is selected. The example has no replay, so
- * the class's best incident takes its place.
+ * Returns the replay of the cluster under discussion, unless another is selected. The example has no replay, so the
+ * cluster with the class's best incident takes its place.
  */
 function replayPath(session: InstructorSession, played: PlayedRound, selected: number | null): string | null {
   const story = played.frame?.story ?? played.discussion?.story
   const cluster = selected ?? story?.cluster ?? session.classView.value?.bestCluster() ?? 0
   const id = recordingIdOf(session, cluster)
-  if (id === undefined) return null
-  const incident =
-    selected === null && story?.cluster === cluster
-      ? story.incident
-      : session.classView.value?.clusters[cluster]?.incidents[0]
-  return `/replay/${id}${replayFragment({ decision: incident?.id })}`
+  return id === undefined ? null : `/replay/${id}`
 }
 
 /** Opens the replay in a new tab. It plays from shortly before the first violation, or else from the start. */

@@ -79,7 +79,6 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
     const cluster = played.clusters[index]
     return cluster === undefined ? [] : [{ ...cluster, isUnsafe: summary?.unsafeClusters.includes(index) }]
   })
-  const fragment = firstViolation ? `#cause=${firstViolation.fact}` : replayFragment({ decision: story?.incident?.id })
   return (
     <div class="past-round" role="group" aria-label={common.rounds.round({ n: round })}>
       <p>
@@ -87,11 +86,7 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
       </p>
       <Result {...played} />
       {!isTrial && <CountRoundButton access={access} round={round} isCounted={!isUncounted} onSaved={onChange} />}
-      <NewTabLink
-        class="button"
-        href={pathTo(`/replay/${ranked[0]?.id}${fragment}`)}
-        aria-label={texts.replayOf({ round })}
-      >
+      <NewTabLink class="button" href={pathTo(`/replay/${ranked[0]?.id}`)} aria-label={texts.replayOf({ round })}>
         <Icon name="play" sizePx={14} /> {common.rounds.replay}
       </NewTabLink>
       <button type="button" class="button button-quiet" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>

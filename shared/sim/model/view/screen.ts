@@ -26,7 +26,7 @@ export interface NodeBadge<Summary = { code: string }> {
  * What a node's lane shows of its state. A segment of the lane lasts while all of it stays equal. It is labelled with
  * `label` and `summary`, or with `label` alone if there is little room.
  */
-export type LaneState<Summary = { code: string }> = Pick<NodeBadge<Summary>, 'fill' | 'isLeader' | 'label' | 'summary'>
+export type LaneBadge<Summary = { code: string }> = Pick<NodeBadge<Summary>, 'fill' | 'isLeader' | 'label' | 'summary'>
 
 /** Text that may mention durations that depend on the help level. Its arguments are the mission's `timings`. */
 export type TimedText<Timings = never> = string | ((timings: Timings) => string)
