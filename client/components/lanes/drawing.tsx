@@ -36,6 +36,10 @@ function Legend({ legend }: Pick<LanesLayout, 'legend'>) {
     <g transform={`translate(${x + MARK_HEIGHT / 2} ${y})`}>
       {kind === 'hit' ? (
         <rect class="lanes-hit" x={-MARK_HEIGHT / 2} y={-1} width={MARK_HEIGHT} height={2.5} />
+      ) : kind === 'third' || kind === 'full' ? (
+        <g class={`lanes-shade is-${kind}`}>
+          <rect x={-MARK_HEIGHT / 2} y={-FONT / 2} width={MARK_HEIGHT} height={FONT} />
+        </g>
       ) : (
         <g class={`lanes-mark is-${kind}`}>
           <MarkShape kind={kind} width={markWidth(kind, 1)} count={null} />

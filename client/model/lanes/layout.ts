@@ -5,7 +5,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts } from '#text/lanes'
 import { textWidth } from '../sequence/geometry.ts'
-import type { Mark, Overview, Span, StateSpan } from './overview.ts'
+import type { Mark, Overview, Shade, Span, StateSpan } from './overview.ts'
 
 export const FONT = 13
 export const MARK_HEIGHT = 16
@@ -24,6 +24,8 @@ const RIGHT_MARGIN = 18
 const GUTTER_SHARE_MAX = 0.28
 /** The least width of a fault's band, with the gap to the next. */
 const BAND_WIDTH_MIN = 8
+/** One lane alone gets half as many. */
+const FAULT_ROWS_MAX = 4
 const TICK_SPACING_MIN = 56
 const TICK_INTERVALS_MS = [10_000, 30_000, 60_000, 120_000, 300_000, 600_000, 1_800_000]
 const TICKS_MAX = 10
@@ -54,6 +56,11 @@ export interface MarkGroup extends Pick<Mark, 'id' | 'text'> {
   count: number
 }
 
+interface LegendItem {
+  kind: MarkKind | Shade | 'hit'
+  text: string
+}
+
 export interface LanesLayout {
   width: number
   height: number
@@ -65,7 +72,7 @@ export interface LanesLayout {
   hits: Box[]
   marks: MarkGroup[]
   ticks: { x: number; text: string }[]
-  legend: { kind: MarkKind | 'hit'; x: number; y: number; text: string }[]
+  legend: (LegendItem & { x: number; y: number })[]
 }
 
 export interface LayoutOptions {
@@ -76,24 +83,27 @@ export interface LayoutOptions {
 }
 
 /**
- * Puts each band in the first row in which it touches no earlier band. If there is none, an earlier band of the last
- * row grows to include it, and counts it in `more`.
+ * Puts each band in the first row in which it touches no earlier band. If there is none, the band that ends first grows
+ * to include it, and lists it in `others`.
  */
 export function placeBands<B extends Pick<Span, 'fromMs' | 'toMs'>>(
   bands: readonly B[],
   msPerUnit: number,
   rowsMax: number,
-): { band: B; row: number; toMs: number; more: number }[] {
-  const placed: { band: B; row: number; toMs: number; more: number }[] = []
+): { band: B; row: number; toMs: number; others: B[] }[] {
+  const placed: ReturnType<typeof placeBands<B>> = []
   const lastInRow: typeof placed = []
   for (const band of bands) {
     const free = lastInRow.findIndex(
       last => Math.max(last.toMs, last.band.fromMs + BAND_WIDTH_MIN * msPerUnit) <= band.fromMs,
     )
-    const row = free === -1 ? Math.min(lastInRow.length, rowsMax - 1) : free
-    const touched = free === -1 ? lastInRow[row] : undefined
-    if (touched === undefined) placed.push((lastInRow[row] = { band, row, toMs: band.toMs, more: 0 }))
-    else Object.assign(touched, { toMs: Math.max(touched.toMs, band.toMs), more: touched.more + 1 })
+    const row = free === -1 ? lastInRow.length : free
+    const joined = row < rowsMax ? undefined : lastInRow.toSorted((a, b) => a.toMs - b.toMs)[0]
+    if (joined === undefined) placed.push((lastInRow[row] = { band, row, toMs: band.toMs, others: [] }))
+    else {
+      joined.toMs = Math.max(joined.toMs, band.toMs)
+      joined.others.push(band)
+    }
   }
   return placed
 }
@@ -159,12 +169,11 @@ function layOutTicks(endMs: SimMs, { x, width }: Pick<Box, 'x' | 'width'>): Lane
   }))
 }
 
-/** Names the kinds of marks that the drawing has, in as many lines as they need. */
-function layOutLegend(kinds: readonly (MarkKind | 'hit')[], left: number, top: number, width: number) {
+/** Places a legend's items in as many lines as they need. */
+function layOutLegend(items: readonly LegendItem[], left: number, top: number, width: number): LanesLayout['legend'] {
   let x = left
   let y = top + LEGEND_LINE_HEIGHT / 2
-  return kinds.map(kind => {
-    const text = texts.legend[kind]
+  return items.map(({ kind, text }) => {
     const itemWidth = LEGEND_GLYPH_WIDTH + textWidth(text, FONT)
     if (x > left && x + itemWidth > width) [x, y] = [left, y + LEGEND_LINE_HEIGHT]
     const item = { kind, x, y, text }
@@ -207,10 +216,11 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
   const addHeading = (text: string, height: number): void =>
     void (isWhole && layout.headings.push({ y: top + height / 2, text }))
 
-  const bands = placeBands(overview.faults, endMs / trackWidth, isWhole ? 3 : 2)
-  for (const [index, { band, row, toMs, more }] of bands.entries()) {
+  const bands = placeBands(overview.faults, endMs / trackWidth, isWhole ? FAULT_ROWS_MAX : FAULT_ROWS_MAX / 2)
+  for (const [index, { band, row, toMs, others }] of bands.entries()) {
     const box = boxOf({ ...band, toMs }, top + row * (MARK_HEIGHT + ROW_GAP), MARK_HEIGHT, BAND_WIDTH_MIN / 2)
-    const text = texts.andMore({ text: band.text, more })
+    const all = [band, ...others].map(fault => fault.text)
+    const text = others.length === 0 ? band.text : texts.joinedFaults({ count: all.length, faults: all })
     const next = bands.find((other, otherIndex) => otherIndex > index && other.row === row)
     const gap = { ...box, x: box.x + box.width, width: xOf(next?.band.fromMs ?? endMs) - box.x - box.width }
     const shortText = box.width > 3 * FONT ? truncate(text, box.width - 2 * PADDING) : ''
@@ -257,7 +267,11 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
   const kinds = (['hit', 'mistake', 'violation', 'served', 'unserved'] as const).filter(kind =>
     kind === 'hit' ? layout.hits.length > 0 : layout.marks.some(mark => mark.kind === kind),
   )
-  const legend = layOutLegend(isWhole ? kinds : [], width < NARROW_WIDTH ? 0 : left, top + AXIS_HEIGHT, width)
+  const items = [
+    ...overview.shades.map(({ fill, text }) => ({ kind: fill, text })),
+    ...kinds.map(kind => ({ kind, text: texts.legend[kind] })),
+  ]
+  const legend = layOutLegend(isWhole ? items : [], width < NARROW_WIDTH ? 0 : left, top + AXIS_HEIGHT, width)
   const bottom = legend.at(-1)?.y
   const height = bottom === undefined ? top + AXIS_HEIGHT : bottom + LEGEND_LINE_HEIGHT / 2
   return { ...layout, width, height, track, ticks: layOutTicks(endMs, track), legend }

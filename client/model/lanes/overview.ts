@@ -10,6 +10,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, RequestId, SimMs } from '#shared/sim/model/types.ts'
 import type { LaneBadge } from '#shared/sim/model/view/screen.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { texts } from '#text/lanes'
 import { listFaults } from '../cluster/listed-faults.ts'
 import { createFaultTracker } from '../cluster/observed-faults.ts'
@@ -41,12 +42,16 @@ export interface FaultSpan extends Span {
   nodes: readonly NodeId[]
 }
 
+export type Shade = Exclude<LaneBadge['fill'], 'empty'>
+
 /** Every list is in time order. */
 export interface Overview {
   endMs: SimMs
   faults: readonly FaultSpan[]
   /** Empty for an earlier round, like `requests`. */
   lanes: readonly { node: NodeId; states: readonly StateSpan[]; mistakes: readonly Mark[] }[]
+  /** What each darker or lighter shade stands for in this round, so that a state without room for its label is known. */
+  shades: readonly { fill: Shade; text: string }[]
   violations: readonly Mark[]
   /** The requests of the share served, each at the time at which it ended or became overdue. */
   requests: readonly { atMs: SimMs; isServed: boolean }[]
@@ -73,11 +78,36 @@ export const segmentId = ({ node, fromMs }: Segment): string => `state-${node}-$
 export const describeState = ({ view }: Mission, { state }: Segment): string =>
   state === null ? texts.down : `${state.label} ${view.describeBadge(state.summary)}`.trim()
 
-/** Returns a fault's nodes, or else those with the most of its links: both ends of one, or a partition's minority. */
+/**
+ * Returns a fault's nodes, or else those with the most of its links: both ends of one, or a partition's minority. A
+ * fault on all links marks none, because its lines would hide those of the others.
+ */
 function nodesHitBy({ nodes, links }: ObservedFault, all: readonly NodeId[]): readonly NodeId[] {
-  if (nodes.length > 0 || links.length === 0) return nodes
+  if (nodes.length > 0 || links.length === 0 || links.length === all.length * (all.length - 1)) return nodes
   const counts = all.map(node => links.filter(link => link.includes(node)).length)
   return all.filter((_, seat) => counts[seat] === Math.max(...counts))
+}
+
+/** Returns the words with which all of some texts begin. */
+function commonStart([first = '', ...others]: readonly string[]): string {
+  const words = first.split(' ')
+  const count = words.findIndex((word, index) => others.some(other => other.split(' ')[index] !== word))
+  return count === -1 ? first : words.slice(0, count).join(' ').replace(/,$/, '')
+}
+
+/** Names each shade by the kinds of state that have it, such as "suspects" for all suspicions. */
+function listShades({ mission, lanes }: OverviewSource): Overview['shades'] {
+  const states = (lanes ?? []).flat().flatMap(({ state }) => state ?? [])
+  return (['third', 'full'] as const).flatMap(fill => {
+    const kinds = groupBy(
+      states.filter(state => state.fill === fill),
+      ({ summary }) => summary?.code,
+    )
+    const names = [...kinds.values()].map(kind =>
+      commonStart(kind.map(({ summary }) => mission.view.describeBadge(summary))),
+    )
+    return names.length === 0 || names.includes('') ? [] : { fill, text: [...new Set(names)].join(' / ') }
+  })
 }
 
 function listRequests({ mission, facts }: OverviewSource): Overview['requests'] {
@@ -126,6 +156,7 @@ export function buildOverview(source: OverviewSource): Overview {
       })),
       mistakes: mistakes.filter(({ node }) => node === nodes[seat]),
     })),
+    shades: listShades(source),
     violations: source.violations.map(violation => ({
       id: idOfViolation?.(violation) ?? '',
       atMs: violation.atMs,

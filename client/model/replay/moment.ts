@@ -83,11 +83,14 @@ function subjectOfBoard({ mission }: ReplayRound, screen: NodeScreen | null): st
 function atInstant({ round, lists }: Source, node: NodeId | null, atMs: SimMs): ShownMoment {
   const screen = node === null ? null : (round.moments?.screenAt(node, atMs) ?? null)
   const fault = round.observer.faultsAt(atMs).findLast(isListedFault)
+  // At its start, a fault that lasts the whole round would pass for the overview's title.
+  const isOpening = node === null && (atMs === 0 || fault === undefined)
+  const background = isOpening ? texts.overview : fault ? describeFault(fault.type, fault.params) : ''
   const isStopped = ({ reason, fromMs, toMs }: Period): boolean =>
     (reason === 'crashed' || reason === 'paused') && fromMs <= atMs && atMs < toMs
   const stop = node === null ? undefined : lists.periodsOf(node).find(({ period }) => isStopped(period))?.period
   return {
-    headline: stop ? texts.periods[stop.reason](stop) : fault ? describeFault(fault.type, fault.params) : '',
+    headline: stop ? texts.periods[stop.reason](stop) : background,
     screen,
     decision: null,
     options: null,

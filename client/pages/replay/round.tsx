@@ -209,7 +209,10 @@ export function RoundPage(props: OpenedRound) {
     <SegmentedControl
       label={texts.panes.view}
       value={showsDiagram ? 'diagram' : 'picture'}
-      options={(['picture', 'diagram'] as const).map(value => ({ value, label: texts.panes.views[value] }))}
+      options={[
+        { value: 'picture', label: texts.panes.views.picture },
+        { value: 'diagram', label: showsCluster ? texts.panes.messagesOf({ node }) : texts.panes.views.diagram },
+      ]}
       onChange={value => navigator.showDiagram(value === 'diagram')}
     />
   )
@@ -242,8 +245,7 @@ export function RoundPage(props: OpenedRound) {
         />
         <div class="replay-headline">
           <h2 aria-live={navigator.clock.playing.value ? 'off' : 'polite'} aria-atomic="true">
-            <time class="mono">{formatClock(atMs, 'm:ss')}</time>{' '}
-            {story.story?.title ?? (isAtStart ? texts.headline.overview : moment.headline)}
+            <time class="mono">{formatClock(atMs, 'm:ss')}</time> {story.story?.title ?? moment.headline}
             {detail && <small> {detail}</small>}
           </h2>
           {isOverview && viewSwitch}

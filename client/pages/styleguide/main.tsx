@@ -48,6 +48,10 @@ const SAMPLE_OVERVIEW: Overview = {
       mistakes: [{ id: '', atMs: 110_000, text: 'Voted twice' }],
     },
   ],
+  shades: [
+    { fill: 'third', text: 'candidate' },
+    { fill: 'full', text: 'leader' },
+  ],
   violations: [{ id: '', atMs: 156_000, text: 'Violated: One leader per term' }],
   requests: [40, 44, 160, 250].map(second => ({ atMs: 1_000 * second, isServed: second !== 160 })),
 }

@@ -25,7 +25,7 @@ export async function openReplay(site: Site, content: Recording | File | string,
 
 /** Switches the truth to the sequence diagram. */
 export async function showDiagram(tab: Tab): Promise<void> {
-  await tab.click('radio', texts.panes.views.diagram)
+  await tab.user.click(await tab.find('[role="radio"]', texts.panes.views.diagram))
   await tab.find('.seq-drawing')
 }
 

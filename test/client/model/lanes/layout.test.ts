@@ -12,9 +12,12 @@ describe('placeBands', () => {
     expect(rowsAt(2)).toEqual([0, 1, 2])
   })
 
-  test('joins bands that find no free row', () => {
+  test('joins a band that finds no free row to the one that ends first', () => {
     const bands = bandsOf([0, 10], [1, 11], [2, 12])
-    expect(placeBands(bands, 0, 2)).toMatchObject([{ more: 0 }, { row: 1, toMs: 12, more: 1 }])
+    expect(placeBands(bands, 0, 2)).toMatchObject([
+      { toMs: 12, others: [bands[2]] },
+      { row: 1, toMs: 11, others: [] },
+    ])
   })
 })
 
@@ -29,6 +32,7 @@ describe('layOutLanes', () => {
       states: [state(0, 1_000), state(1_000, 5_000), state(5_000, 100_000)],
       mistakes: node === 'A' ? [] : [{ id: 'm', atMs: 7_000, text: 'Voted twice' }],
     })),
+    shades: [],
     violations: [],
     requests: Array.from({ length: 2_000 }, (_, n) => ({ atMs: (n * n) / 40, isServed: n % 4 > 0 })),
   }

@@ -30,6 +30,7 @@ describe('a fault', () => {
     ['crash', { nodes: ['B'] }, 'B'],
     ['partition', { side: ['B', 'C', 'D'] }, 'AE'],
     ['duplicate', { from: ['C'], to: ['D'], share: 100 }, 'CD'],
+    ['duplicate', { from: [...'ABCDE'], to: [...'ABCDE'], share: 100 }, ''],
   ])('%s %j marks the lanes %s', (type, params, nodes) => {
     expect(
       open(playWith(type, params))
@@ -42,6 +43,11 @@ describe('a fault', () => {
 test('a crashed node is down until it restarts', () => {
   const { states } = open(playWith('crash', { nodes: ['B'] })).lanes[1]!
   expect(states.filter(({ fill }) => fill === 'down')).toMatchObject([{ fromMs: 1_000, toMs: 5_000, text: 'down' }])
+})
+
+test('the legend names a shade by what its states have in common', () => {
+  const { shades } = open(replay(playWitnessedRound(missions['heartbeat']!, 'class', 3).recording))
+  expect(shades).toEqual([{ fill: 'third', text: 'suspects' }])
 })
 
 test('an earlier round has its faults, but neither lanes nor a share served', () => {
