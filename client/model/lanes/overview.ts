@@ -38,7 +38,7 @@ export interface StateSpan extends Span {
 }
 
 /** `nodes` are those whose lanes the fault marks. */
-export interface FaultSpan extends Span {
+interface FaultSpan extends Span {
   nodes: readonly NodeId[]
 }
 

@@ -96,7 +96,7 @@ export class ReplayNavigator {
     )
   }
 
-  /** Goes to an address. Without a moment, that is a node's best incident, or else the overview of the round's start. */
+  /** Goes to an address. Without a moment, that is a node's best incident, or else the overview at 0:00. */
   open(address: ParsedAddress): void {
     const position = this.#resolve(address)
     const isNamed = address.decision !== undefined || address.violation !== undefined

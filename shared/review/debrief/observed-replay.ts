@@ -10,7 +10,7 @@ import type { Simulation } from '../../sim/simulation.ts'
 /** Maximum number of regular samples in a round. They are at least a second apart. */
 const SAMPLES_MAX = 300
 
-/** Observes a replay: each fact as it happens, the end of each instant, and the world between events at each sample time. */
+/** Observes a replay: each fact, the end of each instant, and the world between events at each sample time. */
 export interface ReplayObserver {
   onFact?(fact: Fact, sim: Simulation): void
   onInstantEnd?(sim: Simulation): void

@@ -19,7 +19,7 @@ import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { openClass } from '../instructor/steps.ts'
 import { waitForDebrief } from '../student/steps.ts'
-import { chooseFile, openReplay, showDiagram } from './steps.ts'
+import { openReplay, showDiagram } from './steps.ts'
 
 const site = setUpSite()
 
