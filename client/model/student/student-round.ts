@@ -126,6 +126,8 @@ export class StudentRound {
   readonly notice = signal<StudentNotice | null>(null)
   /** The cluster's result, if the student may see it. */
   readonly result = signal<RoundResult | null>(null)
+  /** Whether a student has pressed anything at this node, as far as its recent facts tell. */
+  hasPresses = false
   readonly #page: PageCallbacks
   readonly #clock = createNodeClock()
   /** Measures how long the node has been paused. */
@@ -206,6 +208,7 @@ export class StudentRound {
         return setBounded(this.#operations, item.request, command, OPERATIONS_MAX)
       }
       case 'acted': {
+        this.hasPresses ||= item.rule === null
         if (isLive && item.rule === null) this.#page.onActionOutcome(item.action, item.verdict)
         const label = current.mission.protocol.actions[item.action.kind]?.label(current.self)
         return item.rule === null && item.action.message !== undefined && label !== undefined

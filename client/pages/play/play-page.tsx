@@ -153,13 +153,17 @@ function useClassCoach(game: StudentSession): CoachControl {
   )
 }
 
-/** Points a student who has missed the briefing to the rules, unless they know the mission. A reload misses nothing. */
+/**
+ * Points a student who has missed the briefing to the rules, unless they know the mission. Nothing is missed by a
+ * reload, or by going on in another tab.
+ */
 function useLatecomerNotice({ link, student }: StudentSession, isPlaying: boolean): void {
   const isBriefing = link.lobby.value?.phase === 'briefing'
   useLayoutEffect(() => {
     if (!(isBriefing || isPlaying) || getHistoryState().isBriefed || isTrialPage()) return
     updateHistoryState({ isBriefed: true })
-    if (isPlaying && !loadProgress().coached.includes(student.round.missionId)) student.notify(texts.joinedLate, 'info')
+    const { hasPresses, missionId } = student.round
+    if (isPlaying && !hasPresses && !loadProgress().coached.includes(missionId)) student.notify(texts.joinedLate, 'info')
   }, [isBriefing, isPlaying])
 }
 

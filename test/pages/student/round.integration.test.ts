@@ -65,6 +65,15 @@ describe('a student in a round', () => {
     expect(a.text()).not.toContain(playText.joinedLate)
   })
 
+  test('who goes on in a new tab is not taken for a latecomer', async () => {
+    const story = await startAlone()
+    await startElection(story)
+    const tab = await story.a.profile.visit(`/play?code=${story.code}`)
+    await waitForBoard(tab, 'You are a candidate')
+    await tab.advance(500)
+    expect(tab.text()).not.toContain(playText.joinedLate)
+  })
+
   test('who joins late is pointed to the rules, with the mission, level and glossary', async () => {
     const { code } = await startAlone()
     const tab = await site.visit(`/?code=${code}`)
