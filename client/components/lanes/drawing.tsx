@@ -11,13 +11,14 @@ import './lanes.css'
 /** From the middle of a line of text to its baseline. */
 const BASELINE = FONT * 0.35
 
-const GLYPH_PATHS = { mistake: 'M-3.5-3.5l7 7m0-7l-7 7', violation: VIOLATION_PATH }
+const CROSS_PATH = 'M-3.5-3.5l7 7m0-7l-7 7'
+const GLYPH_PATHS = { mistake: CROSS_PATH, harm: CROSS_PATH, violation: VIOLATION_PATH, served: null, unserved: null }
 
 const rectOf = ({ x, y, width, height }: Box): Box => ({ x, y, width, height })
 
 /** A group of marks around the origin. In the legend it has no count. */
 function MarkShape({ kind, width, count }: Pick<MarkGroup, 'kind' | 'width'> & { count: number | null }) {
-  const glyph = kind === 'mistake' || kind === 'violation' ? GLYPH_PATHS[kind] : null
+  const glyph = GLYPH_PATHS[kind]
   return (
     <>
       <rect x={-width / 2} y={-MARK_HEIGHT / 2} width={width} height={MARK_HEIGHT} rx={MARK_HEIGHT / 2} />

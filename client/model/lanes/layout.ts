@@ -5,7 +5,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts } from '#text/lanes'
 import { textWidth } from '../sequence/geometry.ts'
-import type { Mark, Overview, Shade, Span, StateSpan } from './overview.ts'
+import type { Mark, MistakeMark, Overview, Shade, Span, StateSpan } from './overview.ts'
 
 export const FONT = 13
 export const MARK_HEIGHT = 16
@@ -45,9 +45,9 @@ interface Bar extends Box, Pick<Span, 'id' | 'text'> {
   label: { x: number; text: string } | null
 }
 
-export type MarkKind = 'mistake' | 'violation' | 'served' | 'unserved'
+export type MarkKind = 'mistake' | 'harm' | 'violation' | 'served' | 'unserved'
 
-/** Marks that would touch, drawn as one around `x` and `y`. `id` is that of the first. */
+/** Marks that would touch, drawn as one around `x` and `y`. `id` and `text` are those of one of them. */
 export interface MarkGroup extends Pick<Mark, 'id' | 'text'> {
   kind: MarkKind
   x: number
@@ -77,7 +77,7 @@ export interface LanesLayout {
 
 export interface LayoutOptions {
   width: number
-  /** Limits the drawing to this node's lane, the faults and the violations. */
+  /** Limits the drawing to this node's lane, the faults that mark it, and the violations. */
   onlyNode?: NodeId | undefined
   names?: { readonly [node: NodeId]: string | undefined } | undefined
 }
@@ -122,22 +122,28 @@ export function markWidth(kind: MarkKind, count: number): number {
   return kind === 'served' || kind === 'unserved' ? digits + 7 : MARK_HEIGHT + (count > 1 ? digits + 2 : 0)
 }
 
-/** Counts together the marks that would touch. A group stays at the time of its first mark. */
-function groupMarks(kind: MarkKind, marks: readonly Mark[], y: number, xOf: (atMs: SimMs) => number): MarkGroup[] {
-  const groups: { first: Mark; x: number; count: number }[] = []
+/** Counts together the marks that would touch. A group stands for its first mark, or its first harmful one. */
+function groupMarks(
+  kind: MarkKind,
+  marks: readonly MistakeMark[],
+  y: number,
+  xOf: (atMs: SimMs) => number,
+): MarkGroup[] {
+  const groups: { first: MistakeMark; x: number; count: number }[] = []
   const touch = (a: (typeof groups)[number], b: typeof a): boolean =>
     b.x - a.x < (markWidth(kind, a.count) + markWidth(kind, b.count)) / 2 + ROW_GAP
   for (const first of marks) {
     let group = { first, x: xOf(first.atMs), count: 1 }
     // A group that grows wider may come to touch the one before it.
     for (let last = groups.at(-1); last !== undefined && touch(last, group); last = groups.at(-1)) {
-      group = { ...last, count: last.count + group.count }
+      const isWorse = group.first.isHarmful === true && last.first.isHarmful !== true
+      group = { first: isWorse ? group.first : last.first, x: last.x, count: last.count + group.count }
       groups.pop()
     }
     groups.push(group)
   }
-  return groups.map(({ first: { id, atMs, text }, x, count }) => ({
-    kind,
+  return groups.map(({ first: { id, atMs, text, isHarmful }, x, count }) => ({
+    kind: isHarmful === true ? 'harm' : kind,
     id,
     x,
     y,
@@ -188,6 +194,7 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
   const isWhole = onlyNode === undefined
   const lanes = overview.lanes.filter(({ node }) => isWhole || node === onlyNode)
   const requests = isWhole ? overview.requests : []
+  const faults = overview.faults.filter(({ nodes }) => isWhole || lanes.length === 0 || nodes.includes(onlyNode))
   const titleOf = (node: NodeId): string => `${node} ${names[node] ?? ''}`.trim()
   const rowTitles = isWhole ? [texts.faults, texts.clients, overview.violations.length > 0 ? texts.violations : ''] : []
   const nameWidths = lanes.map(({ node }) => Math.min(textWidth(titleOf(node), FONT), width * GUTTER_SHARE_MAX))
@@ -216,7 +223,7 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
   const addHeading = (text: string, height: number): void =>
     void (isWhole && layout.headings.push({ y: top + height / 2, text }))
 
-  const bands = placeBands(overview.faults, endMs / trackWidth, isWhole ? FAULT_ROWS_MAX : FAULT_ROWS_MAX / 2)
+  const bands = placeBands(faults, endMs / trackWidth, isWhole ? FAULT_ROWS_MAX : FAULT_ROWS_MAX / 2)
   for (const [index, { band, row, toMs, others }] of bands.entries()) {
     const box = boxOf({ ...band, toMs }, top + row * (MARK_HEIGHT + ROW_GAP), MARK_HEIGHT, BAND_WIDTH_MIN / 2)
     const all = [band, ...others].map(fault => fault.text)
@@ -259,12 +266,12 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
     const matching = requests.filter(({ isServed }) => isServed === (kind === 'served'))
     addMarkRow(
       kind,
-      matching.map(({ atMs }) => ({ id: '', atMs, text: texts.legend[kind] })),
+      matching.map(({ id, atMs }) => ({ id, atMs, text: texts.legend[kind] })),
     )
   }
 
   const track = { x: left, y: 0, width: trackWidth, height: top }
-  const kinds = (['hit', 'mistake', 'violation', 'served', 'unserved'] as const).filter(kind =>
+  const kinds = (['hit', 'mistake', 'harm', 'violation', 'served', 'unserved'] as const).filter(kind =>
     kind === 'hit' ? layout.hits.length > 0 : layout.marks.some(mark => mark.kind === kind),
   )
   const items = [

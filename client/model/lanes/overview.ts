@@ -23,6 +23,11 @@ export interface Mark {
   text: string
 }
 
+/** `isHarmful` is set if a harm was traced to it. */
+export interface MistakeMark extends Mark {
+  isHarmful?: boolean
+}
+
 /** Something that lasted. */
 export interface Span {
   id: string
@@ -49,15 +54,15 @@ export interface Overview {
   endMs: SimMs
   faults: readonly FaultSpan[]
   /** Empty for an earlier round, like `requests`. */
-  lanes: readonly { node: NodeId; states: readonly StateSpan[]; mistakes: readonly Mark[] }[]
+  lanes: readonly { node: NodeId; states: readonly StateSpan[]; mistakes: readonly MistakeMark[] }[]
   /** What each darker or lighter shade stands for in this round, so that a state without room for its label is known. */
   shades: readonly { fill: Shade; text: string }[]
   violations: readonly Mark[]
-  /** The requests of the share served, each at the time at which it ended or became overdue. */
-  requests: readonly { atMs: SimMs; isServed: boolean }[]
+  /** The requests of the share served, each at its end, its complaint, or the time at which it became overdue. */
+  requests: readonly (Omit<Mark, 'text'> & { isServed: boolean })[]
 }
 
-export interface OverviewSource {
+interface OverviewSource {
   mission: Mission
   nodes: readonly NodeId[]
   facts: readonly Fact[]
@@ -65,12 +70,12 @@ export interface OverviewSource {
   /** Null for an earlier round, whose states and share served this version cannot tell. */
   lanes: readonly NodeLane[] | null
   /** The mistakes to mark. */
-  mistakes: readonly (Mark & { node: NodeId })[]
+  mistakes: readonly (MistakeMark & { node: NodeId })[]
   /** The violations to mark. They have a row of their own, so that none is pinned on a node. */
   violations: readonly FactOf<'violated'>[]
-  /** Returns the id of a violation's moment. */
-  idOfViolation?: (violation: FactOf<'violated'>) => string | undefined
 }
+
+export const factId = ({ n }: Fact): string => `fact-${n}`
 
 export const segmentId = ({ node, fromMs }: Segment): string => `state-${node}-${fromMs}`
 
@@ -112,26 +117,25 @@ function listShades({ mission, lanes }: OverviewSource): Overview['shades'] {
 
 function listRequests({ mission, facts }: OverviewSource): Overview['requests'] {
   const waitingSinceMs = new Map<RequestId, SimMs>()
-  const ended = new Map<RequestId, { atMs: SimMs; isServed: boolean }>()
+  const ended = new Map<RequestId, Overview['requests'][number]>()
   for (const fact of facts) {
     const { kind, atMs } = fact
     if (kind === 'asked' || kind === 'requested') getOrInsert(waitingSinceMs, fact.request, () => atMs)
     if (kind === 'replied' || kind === 'expired' || kind === 'unreachable') {
       waitingSinceMs.delete(fact.request)
-      ended.set(fact.request, { atMs, isServed: kind === 'replied' && isServed(mission, fact) })
+      ended.set(fact.request, { id: factId(fact), atMs, isServed: kind === 'replied' && isServed(mission, fact) })
     }
-    const wronged = kind === 'complained' && fact.wasServed ? ended.get(fact.request) : undefined
-    if (wronged !== undefined) wronged.isServed = false
+    if (kind === 'complained' && fact.wasServed) ended.set(fact.request, { id: factId(fact), atMs, isServed: false })
   }
   const overdue = [...waitingSinceMs.values()]
-    .map(sinceMs => ({ atMs: sinceMs + OVERDUE_AFTER_MS, isServed: false }))
+    .map(sinceMs => ({ id: '', atMs: sinceMs + OVERDUE_AFTER_MS, isServed: false }))
     .filter(({ atMs }) => atMs < (facts.at(-1)?.atMs ?? 0))
   return [...ended.values(), ...overdue].toSorted((a, b) => a.atMs - b.atMs)
 }
 
 /** Builds the overview of a finished round, in time proportional to its facts. */
 export function buildOverview(source: OverviewSource): Overview {
-  const { mission, nodes, facts, endMs, lanes, idOfViolation } = source
+  const { mission, nodes, facts, endMs, lanes } = source
   const faults = createFaultTracker(nodes)
   for (const fact of facts) faults.add(fact)
   const mistakes = source.mistakes.toSorted((a, b) => a.atMs - b.atMs)
@@ -158,7 +162,7 @@ export function buildOverview(source: OverviewSource): Overview {
     })),
     shades: listShades(source),
     violations: source.violations.map(violation => ({
-      id: idOfViolation?.(violation) ?? '',
+      id: factId(violation),
       atMs: violation.atMs,
       text: texts.violated({ name: invariantName(mission, violation.invariant) }),
     })),

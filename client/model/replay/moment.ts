@@ -2,6 +2,7 @@
 
 import { subjectOf } from '#shared/analysis/incidents/involvement.ts'
 import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
+import { describeFact, describeViolation } from '#shared/describe/facts.ts'
 import { describeFault } from '#shared/describe/faults.ts'
 import { incidentTitle } from '#shared/describe/incident.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
@@ -10,6 +11,7 @@ import type { MarkedOption } from '#shared/review/moments/marked-options.ts'
 import type { DecisionMoment, NodeScreen } from '#shared/review/moments/moments.ts'
 import { drawScreen } from '#shared/review/moments/pictures.ts'
 import type { Story } from '#shared/review/story/story.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Incident, IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
@@ -83,9 +85,8 @@ function subjectOfBoard({ mission }: ReplayRound, screen: NodeScreen | null): st
 function atInstant({ round, lists }: Source, node: NodeId | null, atMs: SimMs): ShownMoment {
   const screen = node === null ? null : (round.moments?.screenAt(node, atMs) ?? null)
   const fault = round.observer.faultsAt(atMs).findLast(isListedFault)
-  // At its start, a fault that lasts the whole round would pass for the overview's title.
-  const isOpening = node === null && (atMs === 0 || fault === undefined)
-  const background = isOpening ? texts.overview : fault ? describeFault(fault.type, fault.params) : ''
+  // Above the whole cluster, a fault would pass for the cause of whatever happens.
+  const background = node === null ? texts.overview : fault ? describeFault(fault.type, fault.params) : ''
   const isStopped = ({ reason, fromMs, toMs }: Period): boolean =>
     (reason === 'crashed' || reason === 'paused') && fromMs <= atMs && atMs < toMs
   const stop = node === null ? undefined : lists.periodsOf(node).find(({ period }) => isStopped(period))?.period
@@ -121,6 +122,24 @@ function atIncident(source: Source, outline: IncidentOutline, instant: () => Sho
   return { ...instant(), headline: titleOf(source, outline), incident, subject: outline.subject }
 }
 
+/** Describes the end of a request with its start, or a violation with the mistake to which it was traced. */
+function describeMarkedFact(source: Source, fact: Fact): Pick<ShownMoment, 'headline' | 'detail'> {
+  const { mission, evaluation } = source.round
+  if (fact.kind !== 'violated') {
+    const start = evaluation?.trace.requestOf(fact)?.start
+    const detail = start ? texts.earlier({ atMs: start.atMs, event: describeFact(start, mission) }) : ''
+    return { headline: describeFact(fact, mission), detail }
+  }
+  const headline = all.list.violated({ name: invariantName(mission, fact.invariant), more: 0 })
+  const cause = source.lists.findViolation(fact.n)
+  // A violation's own sentence can say what a classmate did wrong.
+  if (cause?.kind !== 'incident')
+    return { headline, detail: mission.scoring.invariants[fact.invariant]?.statement ?? '' }
+  const sentence = describeViolation(fact, mission)
+  const { node } = cause.outline
+  return { headline, detail: node === null ? sentence : texts.traced({ sentence, node, atMs: cause.atMs }) }
+}
+
 /** Returns what a position shows. It costs at most one seek, and one search for an incident. */
 export function momentAt(
   source: Source,
@@ -129,8 +148,11 @@ export function momentAt(
   const { mission, moments, evaluation } = source.round
   const instant = (): ShownMoment => atInstant(source, showsCluster ? null : node, atMs)
   switch (row?.kind) {
-    case 'incident':
-      return atIncident(source, row.outline, instant)
+    case 'incident': {
+      const moment = atIncident(source, row.outline, instant)
+      const { violation } = row.outline
+      return showsCluster && violation !== null ? { ...moment, detail: describeViolation(violation, mission) } : moment
+    }
     case 'answer': {
       if (moments === null) return instant()
       const decision = moments.momentOf(row.decision)
@@ -149,15 +171,18 @@ export function momentAt(
       return { ...instant(), headline: describeFault(row.fault.type, row.fault.params), detail }
     }
     case 'state': {
-      const values = { node: row.segment.node, state: describeState(mission, row.segment) }
+      const label = row.segment.state?.label ?? ''
+      const values = {
+        node: row.segment.node,
+        label,
+        hasLabel: label !== '',
+        state: describeState(mission, row.segment),
+      }
       const detail = describeChange(source.round, row.segment)
       return { ...instant(), headline: texts.state[row.leadership ?? 'other'](values), detail }
     }
-    case 'violation': {
-      const { invariant } = row.violation
-      const detail = mission.scoring.invariants[invariant]?.statement ?? ''
-      return { ...instant(), headline: all.list.violated({ name: invariantName(mission, invariant), more: 0 }), detail }
-    }
+    case 'fact':
+      return { ...instant(), ...describeMarkedFact(source, row.fact) }
     case 'period':
       return { ...instant(), headline: texts.periods[row.period.reason](row.period) }
     case 'question':

@@ -126,9 +126,11 @@ export class ReplayNavigator {
     })
   }
 
-  /** Returns the best incident of the cluster's list, if it has any. */
-  bestIncident(): Row | undefined {
-    const row = this.#findBest(undefined, undefined)
+  /** Returns the incident of the chosen violation, or else the best of the cluster's list, if it has any. */
+  incidentToTell(): Row | undefined {
+    const chosen = this.position.row
+    const isViolation = chosen?.kind === 'fact' && chosen.fact.kind === 'violated'
+    const row = isViolation ? this.lists.findViolation(chosen.fact.n) : this.#findBest(undefined, undefined)
     return row?.kind === 'incident' ? row : undefined
   }
 

@@ -7,7 +7,7 @@ import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
 import type { StoredAnswer, StoredAnswers } from '#shared/analysis/stored-answers.ts'
 import type { Segment } from '#shared/review/lanes.ts'
 import type { Story } from '#shared/review/story/story.ts'
-import type { FactOf } from '#shared/sim/model/facts.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { isAnsweredLate } from '#shared/sim/model/incident.ts'
 import type { IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { StudentScore } from '#shared/sim/model/results.ts'
@@ -16,7 +16,7 @@ import { getOrInsert } from '#shared/util/collections.ts'
 import type { RecordingInfo, SeatInfo } from '#shared/wire/recording-info.ts'
 import { faultId, listFaults } from '../cluster/listed-faults.ts'
 import type { ListedFault } from '../cluster/listed-faults.ts'
-import { segmentId } from '../lanes/overview.ts'
+import { factId, segmentId } from '../lanes/overview.ts'
 import { bookmarksOf, recordedQuestions } from './notes.ts'
 import type { RecordedQuestion } from './notes.ts'
 import { playersOf } from './players.ts'
@@ -36,8 +36,8 @@ export type Row = { id: string; atMs: SimMs } & (
   | { kind: 'period'; period: Period; endMs: SimMs }
   /** A mistake with its harm, or violations that were traced to no node. */
   | { kind: 'incident'; outline: IncidentOutline }
-  /** A violation whose cause the reader may not see, because it is a classmate's answer. */
-  | { kind: 'violation'; violation: FactOf<'violated'> }
+  /** A violation or the end of a request. Only the violation that followed a classmate's mistake is listed. */
+  | { kind: 'fact'; fact: Fact }
   | { kind: 'question'; question: RecordedQuestion }
   | { kind: 'bookmark'; text: string }
   | { kind: 'answer'; decision: NodeDecision; isHarmful: boolean }
@@ -103,6 +103,11 @@ const listStates = ({ lanes }: ReplayRound): Extract<Row, { kind: 'state' }>[] =
     }),
   )
 
+const factRow = (fact: Fact): Row => ({ kind: 'fact', id: factId(fact), atMs: fact.atMs, fact })
+
+/** The facts that the lanes mark. */
+const MARKED_KINDS: ReadonlySet<Fact['kind']> = new Set(['violated', 'replied', 'expired', 'unreachable', 'complained'])
+
 const incidentRow = (outline: IncidentOutline): Row => ({
   kind: 'incident',
   id: outline.id,
@@ -167,7 +172,7 @@ export class ReplayLists {
       if (row.kind !== 'incident' || info?.viewer !== 'student' || row.id === discussed?.id) return row
       const { violation } = row.outline
       if (!this.#isPrivate(row.outline)) return row
-      return violation === null ? [] : { kind: 'violation', id: `harm-${row.id}`, atMs: violation.atMs, violation }
+      return violation === null ? [] : factRow(violation)
     }
     this.cluster = [
       ...listFaults(round.observer.faults, recording.header.nodes).map((listed): Row => {
@@ -191,6 +196,11 @@ export class ReplayLists {
     ].toSorted(byTime)
   }
 
+  /** Whether the round had a harmful mistake or a violation, even one that the reader's list leaves out. */
+  get hasIncidents(): boolean {
+    return this.#incidents.length > 0
+  }
+
   playersOf(node: NodeId): readonly Player[] {
     return getOrInsert(this.#players, node, () => playersOf(this.#round, this.#info, node))
   }
@@ -209,11 +219,11 @@ export class ReplayLists {
     return [...harmful, ...answers.filter(row => isProblem(row) && !ids.has(row.id))]
   }
 
-  /** Returns the row of the cluster's list that accounts for a violation. */
+  /** Returns the incident that accounts for a violation, or else the violation's own row. */
   findViolation(n: FactNo): Row | undefined {
     const { evaluation, replayed } = this.#round
     const id = evaluation?.incidents.idOfViolation(n)
-    if (id !== undefined) return this.cluster.find(row => row.id === id || row.id === `harm-${id}`)
+    if (id !== undefined) return this.cluster.find(row => row.id === id) ?? this.find(`fact-${n}`)
     const { invariant } = replayed.violations.find(violation => violation.n === n) ?? {}
     return this.cluster.find(row => row.kind === 'incident' && row.outline.violation?.invariant === invariant)
   }
@@ -279,6 +289,9 @@ export class ReplayLists {
     const state = this.#states.get(id)
     if (state !== undefined) return state
     const { evaluation, replayed } = this.#round
+    const fact = replayed.facts[Number(/^fact-(\d+)$/.exec(id)?.[1])]
+    if (fact !== undefined && MARKED_KINDS.has(fact.kind))
+      return this.cluster.find(row => row.id === id) ?? factRow(fact)
     const answersOf = (other: NodeId): Row[] => {
       const { scored, unscored = [] } = this.answersOf(other) ?? {}
       return [...(scored ?? []), ...unscored, ...(other === node ? this.periodsOf(other) : [])]

@@ -146,11 +146,13 @@ function IsolationNote({ navigator: { round, position, lists } }: { navigator: R
 export function MomentAccount({ navigator, moment }: { navigator: ReplayNavigator; moment: ShownMoment }) {
   const { mission } = navigator.round
   const { row, showsCluster } = navigator.position
+  // The overview says its one sentence below the headline, so that the stage keeps its size.
+  if (showsCluster) return <div class="replay-account">{row?.kind === 'question' && <Tally {...row.question} />}</div>
   const { decision, incident } = moment
   const advice = decision && describeAdvice(mission, decision)
   const isScored = decision !== null && hadStudent(navigator.round, decision.source.node)
   const scoring = isScored ? describeScoring(decision, incident) : null
-  const effect = row?.kind === 'fault' && !showsCluster ? describeListedFault(navigator.round, row) : null
+  const effect = row?.kind === 'fault' ? describeListedFault(navigator.round, row) : null
   return (
     <div class="replay-account">
       {effect !== null && (
@@ -171,7 +173,7 @@ export function MomentAccount({ navigator, moment }: { navigator: ReplayNavigato
         </p>
       )}
       {row?.kind === 'question' && <Tally {...row.question} />}
-      {!showsCluster && decision === null && incident === null && row?.kind !== 'question' && (
+      {decision === null && incident === null && row?.kind !== 'question' && (
         <>
           <IsolationNote navigator={navigator} />
           <OtherFaults navigator={navigator} headline={moment.headline} />

@@ -115,8 +115,10 @@ export function describeRow(navigator: ReplayNavigator, row: Row): RowText {
         ? { tone: 'leader', title: texts.leads({ node, label: state?.label ?? '', hasLabel: Boolean(state?.label) }) }
         : { tone: 'neutral', title: texts.stopsLeading({ node }) }
     }
-    case 'violation':
-      return { tone: 'harm', title: texts.violated({ name: invariantName(mission, row.violation.invariant), more: 0 }) }
+    case 'fact': {
+      const name = row.fact.kind === 'violated' ? invariantName(mission, row.fact.invariant) : ''
+      return { tone: 'harm', title: texts.violated({ name, more: 0 }) }
+    }
     case 'period':
       return {
         tone: PERIOD_TONES[row.period.reason],

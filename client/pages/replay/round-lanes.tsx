@@ -5,7 +5,7 @@ import { Lanes } from '../../components/lanes/lanes.tsx'
 import { Scrubber } from '../../components/lanes/scrubber.tsx'
 import type { ScrubberControls } from '../../components/lanes/scrubber.tsx'
 import { buildOverview } from '../../model/lanes/overview.ts'
-import type { Overview, OverviewSource } from '../../model/lanes/overview.ts'
+import type { Overview } from '../../model/lanes/overview.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import { nodeOf } from '../../model/replay/rows.ts'
 import { describeRow } from './moment-list.tsx'
@@ -15,10 +15,10 @@ function buildFor(navigator: ReplayNavigator, isForRoom: boolean): Overview {
   const { facts, violations, recording } = round.replayed
   const mistakes = lists.mistakes(isForRoom).flatMap(row => {
     const node = nodeOf(row)
-    return node === null ? [] : { id: row.id, atMs: row.atMs, node, text: describeRow(navigator, row).title }
+    const { title, tone } = describeRow(navigator, row)
+    return node === null ? [] : { id: row.id, atMs: row.atMs, node, text: title, isHarmful: tone === 'harm' }
   })
-  const idOfViolation: OverviewSource['idOfViolation'] = ({ n }) => lists.findViolation(n)?.id
-  return buildOverview({ ...round, nodes: recording.header.nodes, facts, mistakes, violations, idOfViolation })
+  return buildOverview({ ...round, nodes: recording.header.nodes, facts, mistakes, violations })
 }
 
 const overviews = { room: new WeakMap<ReplayNavigator, Overview>(), reader: new WeakMap<ReplayNavigator, Overview>() }

@@ -126,17 +126,22 @@ export function RoundPage(props: OpenedRound) {
   // An earlier round has no screens of its nodes.
   const momentPane = props.round.moments === null ? 'truth' : 'saw'
   const [phonePane, setPhonePane] = useState<PhonePane>(momentPane)
-  const { atMs, node, row, step, showsDiagram, showsCluster } = navigator.position
+  const { atMs, node, row, step, showsDiagram, showsCluster, listsCluster } = navigator.position
   const ownNode = navigator.lists.ownNodeAt(navigator.position.atMs)
   const isProjectedHere = projection.state.value === 'here'
   const isProjected = projection.state.value !== 'off'
   const isBlank = projection.isBlank.value
   const isCovered = isProjected && isAnswerCovered(navigator, moment)
   const steps = stepsOf(navigator, story.story, isCovered)
-  const bestIncident = useMemo(() => navigator.bestIncident(), [navigator])
-  // Where the overview's moment has no story, the round's is that of its best incident.
-  const storyRow = story.label === null && showsCluster ? bestIncident : undefined
-  const storyLabel = storyRow === undefined ? story.label : texts.story.ofRound
+  const incidentRow = useMemo(() => navigator.incidentToTell(), [navigator, row?.kind === 'fact' && row.id])
+  // Where the overview's moment has no story, an incident's stands in.
+  const storyRow = story.label === null && showsCluster ? incidentRow : undefined
+  const storyLabel =
+    storyRow === undefined
+      ? story.label
+      : row?.kind === 'fact' && row.fact.kind === 'violated'
+        ? texts.story.open
+        : texts.story.ofRound
   const showStory = (): void => {
     if (storyRow !== undefined) navigator.choose(storyRow)
     navigator.showStep(0)
@@ -249,6 +254,11 @@ export function RoundPage(props: OpenedRound) {
             {detail && <small> {detail}</small>}
           </h2>
           {isOverview && viewSwitch}
+          {listsCluster && showCluster !== null && step === null && (
+            <Button icon="left" onClick={showCluster}>
+              {texts.panes.toCluster}
+            </Button>
+          )}
           {askClass}
           {storyButton}
         </div>

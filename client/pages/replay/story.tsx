@@ -36,7 +36,7 @@ function subjectOf(
     const { node, fact, mistake, card } = decision.source
     return canBuild && mistake === null && card !== null ? { incident, press: { node, fact } } : null
   }
-  const isSafe = canBuild && lists.cluster.every(({ kind }) => kind !== 'incident')
+  const isSafe = canBuild && !lists.hasIncidents
   return isSafe || featured?.incident === null ? { incident } : null
 }
 

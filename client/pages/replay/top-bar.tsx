@@ -153,7 +153,7 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
   const dialogs = useLoaded(() => (isRoundDialog ? import('./dialogs.tsx') : undefined), [isRoundDialog])
   const RoundDialog = isRoundDialog ? dialogs?.ROUND_DIALOGS[dialog] : undefined
   const name = info === null ? props.name : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
-  const { step, showsDiagram, showsCluster } = navigator.position
+  const { step, showsDiagram } = navigator.position
   // In a narrow window, the round's name and result need the room.
   const isNarrow = useMediaQuery('(max-width: 79em)')
   const isProjected = projection.state.value !== 'off'
@@ -165,7 +165,9 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
   const hasDiagram = story !== null || (showsDiagram && step === null)
   const saveOverview = async (format: 'svg' | 'png'): Promise<void> => {
     const { saveLanes } = await import('../../components/lanes/save.tsx')
-    const topic = topicHeading(round.mission.id).name
+    const { name: mission } = topicHeading(round.mission.id)
+    const number = displayedRound(round.replayed.recording.header)
+    const topic = isPlayedAlone(round.replayed) ? mission : texts.which({ round: number, mission })
     const title =
       round.result === null ? topic : texts.tools.lanesTitle({ topic, result: formatClusterResult(round.result) })
     await saveLanes(overviewOf(navigator, true), title, format, stem)
@@ -206,8 +208,7 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
         <Button kind="quiet" onClick={() => props.onShowText(!showsText)}>
           {showsText ? sequenceTexts.showPicture : sequenceTexts.showText}
         </Button>
-        {showsCluster &&
-          step === null &&
+        {!hasDiagram &&
           (['svg', 'png'] as const).map(format => (
             <Button kind="quiet" onClick={() => void saveOverview(format)}>
               {texts.tools.saveLanes({ format: format.toUpperCase() })}

@@ -53,7 +53,7 @@ const SAMPLE_OVERVIEW: Overview = {
     { fill: 'full', text: 'leader' },
   ],
   violations: [{ id: '', atMs: 156_000, text: 'Violated: One leader per term' }],
-  requests: [40, 44, 160, 250].map(second => ({ atMs: 1_000 * second, isServed: second !== 160 })),
+  requests: [40, 44, 160, 250].map(second => ({ id: '', atMs: 1_000 * second, isServed: second !== 160 })),
 }
 
 /** Samples of inbox cards, faults and violations. */

@@ -53,12 +53,14 @@ describe.skipIf(isMissing('chromium'))('the overview of a messy round of Raft', 
     expect([await cursorSeconds(page), await page.locator('.lanes-outline').count()]).toEqual([150, 0])
   })
 
-  test("opens both panes at a mistake, above that node's lane, and returns with Escape", async () => {
+  test("opens both panes at a mistake, above that node's lane, and returns with Escape or a button", async () => {
     const page = await open()
     await page.locator('.lanes-mark.is-mistake[data-id]').first().click()
     await page.locator('[data-side="saw"] [data-mark="wrong"]').waitFor()
     expect(await laneCount(page)).toBe(1)
     await page.keyboard.press('Escape')
+    await page.locator('.lanes-mark.is-harm[data-id]').click()
+    await page.getByRole('button', { name: texts.panes.toCluster }).click()
     await expect.poll(() => laneCount(page)).toBe(5)
   })
 

@@ -113,7 +113,7 @@ describe.skipIf(isMissing('chromium'))("the replay of last week's messy round", 
     const user = createUser()
     const replay = await user.open(link)
     await user.click(replay.getByRole('button', { name: texts.projector.start }))
-    await projector.locator('.replay-projected .lanes-mark.is-mistake').first().waitFor()
+    await projector.locator('.replay-projected .lanes-mark.is-harm').first().waitFor()
     await expectAnonymous()
     await user.click(replay.locator('.replay-row[data-tone="harm"]').first())
     await projector.locator('.replay-projected h1', { hasText: /What should node \w do\?/ }).waitFor()

@@ -17,7 +17,10 @@ function summarizeWorker(self: Self): Badge<BadgesText>['summary'] {
   return { code: typeof acquireId === 'number' ? 'waiting' : 'worker' }
 }
 
-/** Labels every role with its token, so that a holder with an old one stands out against the other lanes. */
+/**
+ * Labels every role with its token, so that a worker with an old one stands out against the other lanes. A worker has
+ * its token until it gives it up, which may be after its lease has expired.
+ */
 function lane({ disk: { grant, fence }, memory: { lease, previousLease, acquireId }, role }: Self): Lane<BadgesText> {
   if (role === 'lock')
     return grant === null

@@ -32,14 +32,17 @@ function badgeOfSubject(
  * A stale replica's segment outlasts those of the other lanes.
  */
 function lane(self: Self): Lane<BadgesText> {
+  // Concurrent writes have the same counter, and differ in their writer.
+  const labelOf = ([counter, writer]: readonly [number, string]): string => `v${counter}${writer.toLowerCase()}`
   const [key] = keysInEpoch(currentEpoch(self.timings))
   for (const { request, coordination } of activeRequests(self)) {
     if (request.operation.key !== key || coordination.valueToStore === null) continue
     const { value, version } = coordination.valueToStore
     const code = request.operation.kind === 'write' ? 'writing' : 'writingBack'
-    return { fill: 'third', label: `v${version[0]}`, summary: { code, key, value } }
+    return { fill: 'third', label: labelOf(version), summary: { code, key, value } }
   }
-  return { fill: 'empty', ...badgeOfSubject(self.disk, key) }
+  const { version } = self.disk.registers[key] ?? UNWRITTEN
+  return { fill: 'empty', ...badgeOfSubject(self.disk, key), label: labelOf(version) }
 }
 
 /** Shows the node's replicas of the current keys, and singles out the key that clients use most. */

@@ -34,7 +34,7 @@ describe('layOutLanes', () => {
     })),
     shades: [],
     violations: [],
-    requests: Array.from({ length: 2_000 }, (_, n) => ({ atMs: (n * n) / 40, isServed: n % 4 > 0 })),
+    requests: Array.from({ length: 2_000 }, (_, n) => ({ id: '', atMs: (n * n) / 40, isServed: n % 4 > 0 })),
   }
   const { bars, marks } = layOutLanes(overview, { width: 900 })
 
@@ -45,6 +45,12 @@ describe('layOutLanes', () => {
   test('moves a label from under a mistake', () => {
     const mistake = marks.find(({ kind }) => kind === 'mistake')!
     expect(bars.at(-1)!.label!.x).toBeGreaterThan(mistake.x + mistake.width / 2)
+  })
+
+  test('lets a harmful mistake stand for the harmless ones that it touches', () => {
+    const mistakes = [1_000, 1_100].map(atMs => ({ id: String(atMs), atMs, text: '', isHarmful: atMs > 1_000 }))
+    const layout = layOutLanes({ ...overview, lanes: [{ node: 'A', states: [], mistakes }] }, { width: 900 })
+    expect(layout.marks[0]).toMatchObject({ kind: 'harm', id: '1100', count: 2 })
   })
 
   test('counts marks together until none touch, and loses none', () => {

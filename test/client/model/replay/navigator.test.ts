@@ -84,7 +84,27 @@ describe("a student's replay", () => {
   })
 
   test("still lists the violation that followed a classmate's mistake", () => {
-    expect(lists.findViolation(other.violation!.n)).toMatchObject({ kind: 'violation', violation: other.violation })
+    expect(lists.findViolation(other.violation!.n)).toMatchObject({ kind: 'fact', fact: other.violation })
+  })
+})
+
+describe('a mark in the lanes', () => {
+  test('of a violation stays at its time, and names the mistake to which it was traced', () => {
+    const { navigator } = open()
+    navigator.chooseInLanes(`fact-${best.violation!.n}`)
+    expect(navigator.position).toMatchObject({ atMs: best.violation!.atMs, showsCluster: true })
+    expect(momentAt(navigator, navigator.position).detail).toContain(`traced to node ${best.node}’s mistake`)
+    expect(navigator.incidentToTell()?.id).toBe(best.id)
+  })
+
+  test('of a request says how it ended, and what its client had asked', () => {
+    const { navigator } = open()
+    const { start, end } = [...evaluation.trace.requests.values()].find(request => request.end !== null)!
+    navigator.chooseInLanes(`fact-${end!.n}`)
+    expect(momentAt(navigator, navigator.position)).toMatchObject({
+      headline: describeFact(end!, round.mission),
+      detail: expect.stringContaining(describeFact(start, round.mission)),
+    })
   })
 })
 
