@@ -3,7 +3,7 @@
 // `seek.ts` uses for random access.
 
 import { faults } from '../faults/index.ts'
-import { sumBy } from '../util/arithmetic.ts'
+import { clamp, sumBy } from '../util/arithmetic.ts'
 import {
   decodeRecording,
   recordingEndMs,
@@ -25,8 +25,12 @@ import type { Simulation } from '../sim/simulation.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
 import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
-/** Number of facts between checkpoints, which bounds the work that a seek has to repeat. */
-const FACTS_PER_CHECKPOINT = 1_000
+/**
+ * The number of facts between checkpoints bounds the work that a seek has to repeat. Within this range it follows the
+ * size of the world, so that checkpoints take about `CHECKPOINT_CHARS_PER_FACT`.
+ */
+const FACTS_PER_CHECKPOINT = { min: 50, max: 1_000 }
+const CHECKPOINT_CHARS_PER_FACT = 500
 /**
  * Maximum total size of the checkpoints, in characters. Above it, every second checkpoint is dropped and the interval
  * doubles. An hour-long round needs half of this, so only a crafted file exceeds it.
@@ -177,21 +181,23 @@ export function* replayIncrementally(
   )
   let closed = false
   let inputs = 0
-  let checkpointFacts = 0
-  let checkpointInterval = FACTS_PER_CHECKPOINT
+  let nextCheckpointFacts = 0
+  let intervalFactor = 1
   const saveCheckpoint = (): void => {
-    checkpointFacts = facts.length
-    checkpoints.push({ atMs: sim.world.nowMs, inputs, world: JSON.stringify(sim.world) })
+    const json = JSON.stringify(sim.world)
+    checkpoints.push({ atMs: sim.world.nowMs, inputs, world: json })
     while (checkpoints.length > 2 && sumBy(checkpoints, ({ world }) => world.length) > CHECKPOINTS_CHARS_MAX) {
       checkpoints = checkpoints.filter((_, index) => index % 2 === 0)
-      checkpointInterval *= 2
+      intervalFactor *= 2
     }
+    const { min, max } = FACTS_PER_CHECKPOINT
+    nextCheckpointFacts = facts.length + intervalFactor * clamp(json.length / CHECKPOINT_CHARS_PER_FACT, min, max)
   }
   saveCheckpoint()
 
   function* runTo(atMs: SimMs): Generator<number, void, void> {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
-      if (facts.length - checkpointFacts >= checkpointInterval) saveCheckpoint()
+      if (facts.length >= nextCheckpointFacts) saveCheckpoint()
       sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))
       yield recordedMs === 0 ? 1 : sim.world.nowMs / recordedMs
     }

@@ -37,7 +37,7 @@ interface SeekPosition {
 
 /**
  * Moves the simulation of a replayed round to any time. Moving forward continues the simulation. Moving backward or
- * past a checkpoint restarts from the nearest checkpoint, so a seek costs about a thousand facts at most. Throws for an
+ * far ahead restarts from the nearest checkpoint, so a seek costs about a thousand facts at most. Throws for an
  * earlier round.
  */
 export class ReplaySeeker {
@@ -61,7 +61,8 @@ export class ReplaySeeker {
     if (
       this.#position === null ||
       this.#position.sim.world.nowMs > atMs ||
-      this.#position.sim.world.nowMs < checkpoint.atMs
+      // Simulating a short way is cheaper than restoring a world.
+      this.#position.sim.world.nowMs < checkpoint.atMs - SLICE_MS
     )
       this.#position = this.#restore(checkpoint)
     return this.#advance(this.#position, atMs)

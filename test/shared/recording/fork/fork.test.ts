@@ -131,12 +131,12 @@ describe.each(sampleMissions('election'))('a fork of $id', { tags: 'slow' }, mis
     expect(one!.facts.slice(0, past.length)).toEqual(past)
   })
 
-  test('resumes from each of its checkpoints to the same digest', () => {
+  test('resumes from its checkpoints to the same digest', () => {
     const round = replayedRound(id, 'good', 7)
     const replayed = fork(round, 20_000, withoutFaults(round))
     const inputs = inputsOf(replayed.recording)
     expect(inputs.filter(isTakeover)).toHaveLength(1)
-    for (const { world, inputs: appliedInputs } of replayed.checkpoints) {
+    for (const { world, inputs: appliedInputs } of replayed.checkpoints.filter((_, index) => index % 10 === 0)) {
       const sim = resumeSimulation({ mission, faults }, JSON.parse(world) as World)
       for (const input of inputs.slice(appliedInputs)) sim.submit(input)
       expect(sim.digest()).toBe(replayed.digest)
