@@ -77,18 +77,28 @@ function markCroppedLabels(scroller: HTMLElement): void {
  * Renders a sequence diagram that fills its container, and scrolls if that is too small. It is one tab stop, in which
  * Up, Down, Home and End move through the items. All other keys are left to the page.
  */
-export function SequenceFigure({
+export function SequenceFigure(props: SequenceFigureProps) {
+  const frame = useRef<HTMLDivElement>(null)
+  return (
+    <div class="sequence-figure" ref={frame}>
+      <SequenceFigureContent {...props} {...useSize(frame)} />
+    </div>
+  )
+}
+
+/** The children of a `.sequence-figure` whose size the caller has measured, in CSS pixels. */
+export function SequenceFigureContent({
   view,
+  width,
+  height,
   ownNode = null,
   showsText = false,
   isOverview = false,
   isCompact = false,
   messageCount,
   renderControls,
-}: SequenceFigureProps) {
-  const frame = useRef<HTMLDivElement>(null)
+}: SequenceFigureProps & { width: number; height: number }) {
   const scroller = useRef<HTMLDivElement>(null)
-  const { width, height } = useSize(frame)
   const { diagram, untilMs } = view
   const layout = useMemo(
     () =>
@@ -134,7 +144,7 @@ export function SequenceFigure({
   }
 
   return (
-    <div class="sequence-figure" ref={frame}>
+    <>
       <div
         class="seq-scroller"
         ref={scroller}
@@ -167,6 +177,6 @@ export function SequenceFigure({
           </li>
         ))}
       </ol>
-    </div>
+    </>
   )
 }

@@ -3,7 +3,6 @@
 
 import type { LaneState, MessageArrow, RequestBar } from '#shared/sim/model/view/sequence.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
-import { sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/sequence'
 
 export const FONT = 15
@@ -33,8 +32,11 @@ const EM_BY_CHARACTER = new Map(
 )
 
 /** Returns a width that the text does not exceed. An unknown character counts as a full em. */
-export const textWidth = (text: string, font = FONT): number =>
-  sumBy(Array.from(text), character => font * (EM_BY_CHARACTER.get(character) ?? 1))
+export function textWidth(text: string, font = FONT): number {
+  let width = 0
+  for (const character of text) width += font * (EM_BY_CHARACTER.get(character) ?? 1)
+  return width
+}
 
 /** Returns the width of a box around the text. */
 export const paddedWidth = (text: string, font = FONT): number => textWidth(text, font) + 2 * PADDING
@@ -108,7 +110,11 @@ export const pointAlong = ([[x1, y1], [x2, y2]]: Segment, share: number): Point 
 /** Tests whether a segment, which must not run leftwards, passes through a box. */
 export function crosses(segment: Segment, box: Bounds): boolean {
   if (segment[1][0] < box.left || segment[0][0] > box.right) return false
-  const [[x1, y1], [x2, y2]] = segment
+  // Destructuring is slow until the function has been optimised, and a layout calls it many thousand times.
+  const x1 = segment[0][0]
+  const y1 = segment[0][1]
+  const x2 = segment[1][0]
+  const y2 = segment[1][1]
   const entryY = x1 >= box.left ? y1 : y1 + ((y2 - y1) * (box.left - x1)) / (x2 - x1)
   const exitY = x2 <= box.right ? y2 : y1 + ((y2 - y1) * (box.right - x1)) / (x2 - x1)
   return Math.min(entryY, exitY) < box.bottom && Math.max(entryY, exitY) > box.top

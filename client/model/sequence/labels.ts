@@ -34,6 +34,9 @@ const CLEARANCE = 2
 /** What each flaw of a position costs, where a unit of distance from the anchor costs 1. */
 const COSTS = { lastAnchor: 8, offCenter: 0.12, hiddenLine: 14, hiddenArrowEnd: 30, missedOwnLine: 5, detached: 14 }
 
+/** How far above and below its anchor a label may go, in halves of its height. */
+const ROW_STEPS = [0, -3, 3]
+
 /** Returns how far a label is from the point that it names. */
 const distanceOf = (box: Bounds, anchor: Point): number =>
   Math.hypot(anchor[0] - clamp(anchor[0], box.left, box.right), anchor[1] - clamp(anchor[1], box.top, box.bottom))
@@ -68,22 +71,25 @@ export function placeInGap(
 ): Label | null {
   const inset = LABEL_HEIGHT / 2 + CLEARANCE
   const shifts = [0, ...[width / 2 - PADDING, width / 2 + 12, width / 2 + 40].flatMap(shift => [shift, -shift])]
-  const rowsNear = (y: number): Set<number> =>
-    new Set(
-      space.gaps
-        .filter(({ top, bottom }) => bottom - top >= 2 * inset && y >= top - inset - 1 && y <= bottom + inset + 1)
-        .flatMap(({ top, bottom }) => [0, -3, 3].map(n => clamp(y + n * inset, top + inset, bottom - inset))),
-    )
+  const gaps = space.gaps.filter(({ top, bottom }) => bottom - top >= 2 * inset)
+  const rowsNear = (y: number): Set<number> => {
+    const rows = new Set<number>()
+    for (const { top, bottom } of gaps)
+      if (y >= top - inset - 1 && y <= bottom + inset + 1)
+        for (const n of ROW_STEPS) rows.add(clamp(y + n * inset, top + inset, bottom - inset))
+    return rows
+  }
   let best: Label | null = null
   for (const [index, anchor] of anchors.entries()) {
     const anchorCost = (COSTS.lastAnchor * index) / anchors.length
     if (best !== null && anchorCost >= best.cost) break
     for (const y of rowsNear(anchor[1]))
       for (const shift of shifts) {
+        let cost = anchorCost + COSTS.offCenter * Math.abs(shift)
+        if (best !== null && cost >= best.cost) continue
         const x = clamp(anchor[0] + shift, space.left + width / 2, space.right - width / 2)
         const box = boxAround([x, y], width, LABEL_HEIGHT)
         const distance = distanceOf(box, anchor)
-        let cost = anchorCost + COSTS.offCenter * Math.abs(shift)
         if (distance > 0) cost += COSTS.detached + distance
         if (best !== null && cost >= best.cost) continue
         cost += costOfCovering(space, box, ownLines)

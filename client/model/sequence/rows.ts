@@ -4,6 +4,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { FaultSpan, MessageArrow, RequestBar, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import { sumBy } from '#shared/util/arithmetic.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 import { BAR_HEIGHT, LABEL_HEIGHT, TIMER_HEIGHT } from './geometry.ts'
 
 /** A horizontal strip of the figure. */
@@ -63,13 +64,15 @@ export function layoutRows(diagram: SequenceDiagram, height: number, isNarrow = 
     return Array.from({ length: Math.abs(end - start) }, (_, n) => (end > start ? start + 1 + n : start - n))
   }
   /** Few gaps, such that each blocked link crosses one. */
-  const blockedGapsOf = ({ kind, links }: FaultSpan): number[] => {
+  const findBlockedGaps = ({ kind, links }: FaultSpan): number[] => {
     const blocked: number[] = []
     if (kind !== 'partition') return blocked
     for (const way of links.map(link => gapsBetween(...link)).sort((a, b) => a.length - b.length))
       if (!way.some(gap => blocked.includes(gap))) blocked.push(...way.slice(0, 1))
     return blocked
   }
+  const blockedGaps = new Map<FaultSpan, number[]>()
+  const blockedGapsOf = (fault: FaultSpan): number[] => getOrInsert(blockedGaps, fault, () => findBlockedGaps(fault))
   const causeOfLoss = ({ fate, fault }: MessageArrow): FaultSpan[] =>
     faults.filter(({ id }) => fate === 'lost' && id === fault)
   const blockedGapsFor = (message: MessageArrow): number[] => causeOfLoss(message).flatMap(blockedGapsOf)
