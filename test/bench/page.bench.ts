@@ -12,7 +12,7 @@ import { measureBots } from './page/bots.ts'
 import { launchBrowser } from './page/browser.ts'
 import { measureChallengeRuns } from './page/challenges.ts'
 import { measurePuzzleEdits } from './page/puzzles.ts'
-import { measureMoments } from './page/replay.ts'
+import { measureMoments, measureOpeningGrowth } from './page/replay.ts'
 import { measureResponses } from './page/response.ts'
 import { CHART_MS, measureStory } from './page/story.ts'
 import { measureWeights } from './page/weight.ts'
@@ -21,6 +21,8 @@ import { nextMessage } from '../helpers/next-message.ts'
 
 const STORY_MS_MAX = 2_000
 const MOMENT_MS_MAX = 100
+/** Time in proportion to a round's length gives 1, and quadratic time 3. */
+const OPENING_GROWTH_MAX = 1.5
 const BOTS_MS_MAX = { start: 2_000, fault: 100 }
 const EDIT_MS_MAX = 100
 const RUN_MS_MAX = { medianMs: 1_000, worstMs: 3_000, frameMs: 200 }
@@ -49,12 +51,20 @@ const TIMED_PARTS = {
   },
   async *replay(browser, url, missions) {
     const goal = MOMENT_MS_MAX
-    for (const mission of missions)
-      for await (const { view, direction, timesMs } of measureMoments(browser, url, mission)) {
-        const name = `${mission.id}: ${view}, ${direction}`
+    for (const mission of missions) {
+      for await (const { name: input, timesMs } of measureMoments(browser, url, mission)) {
+        const name = `${mission.id}: ${input}`
         yield { name: `${name}, median ms`, value: percentile(timesMs, 50), goal, tolerance: NOISE.wallClock }
         yield { name: `${name}, 95th percentile ms`, value: percentile(timesMs, 95), goal }
       }
+      yield {
+        name: `${mission.id}: opening, CPU time per minute of 30 minutes to that of 10`,
+        value: measureOpeningGrowth(mission),
+        reference: 1,
+        goal: OPENING_GROWTH_MAX,
+        tolerance: NOISE.wallClock,
+      }
+    }
   },
   async *bots(browser, url, missions) {
     for (const { id } of missions) {
