@@ -7,6 +7,7 @@ type TabStorageKey =
   | 'practice'
   | 'guess'
   | 'seen-answer'
+  | 'seen-cluster'
   | 'session-link'
   | 'one-screen'
   | 'round-questions'

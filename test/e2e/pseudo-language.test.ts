@@ -215,6 +215,8 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       await expectNoEnglish()
 
       await expectOk(control.command({ kind: 'end' }))
+      await student.locator('.debrief-cluster').waitFor()
+      await expectNoEnglish()
       await waitForDebrief(student)
       await instructor.locator('.between-rounds').waitFor()
       await Promise.all([student, instructor].map(openOverlays))

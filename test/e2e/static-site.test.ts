@@ -22,7 +22,14 @@ import { followTour, viewOf, waitForPlayback } from './demo/steps.ts'
 import { beginRound, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
 import { newContext } from './page-pool.ts'
 import { messageButton } from './puzzles/steps.ts'
-import { chooseMenuItem, continueToClosing, openReplay, leaveBriefing, waitForDebrief } from './student/steps.ts'
+import {
+  chooseMenuItem,
+  continueToClosing,
+  openReplay,
+  openReview,
+  leaveBriefing,
+  waitForDebrief,
+} from './student/steps.ts'
 
 const DIST = join(REPO_ROOT, 'dist')
 const WORKS_OFFLINE = 'This site now works offline.'
@@ -221,6 +228,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       const frame = page.frameLocator('iframe')
       for (const name of ['Go', 'Skip examples', 'Menu', 'End the round'])
         await frame.getByRole('button', { name, exact: true }).click()
+      await openReview(frame)
       const replay = await openTab(frame.getByRole('button', { name: 'Replay', exact: true }))
       await replay.locator('.replay-panes').waitFor()
       expect(await replay.evaluate(() => Object.keys(localStorage))).not.toContain('netsplit-progress')

@@ -184,6 +184,8 @@ async function tourQuestion({ student, view, command, stop }: ClassTour): Promis
 async function tourDebrief(tour: ClassTour): Promise<void> {
   const { url, code, secret, instructor, student, command, stop, stopInLight } = tour
   await command({ kind: 'end' })
+  await stop('student', 'cluster', '.debrief-cluster .lanes-drawing')
+  await stopInLight('student', 'cluster')
   await waitForDebrief(student)
   await stop('student', 'debrief', '.debrief-headline')
   await stopInLight('student', 'debrief')

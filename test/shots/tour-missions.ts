@@ -7,7 +7,7 @@ import type { Situation } from '#shared/sim/model/view/play.ts'
 import { texts as soloText, textsIn as soloTextIn } from '#text/solo'
 import { PHONE_VIEWPORT, SHORT_VIEWPORT, TABLET_VIEWPORT } from '../e2e/page-pool.ts'
 import { savedSoloRound } from '../e2e/student/resume-solo.ts'
-import { skipCoachButton, waitForCanvas, waitForDebrief } from '../e2e/student/steps.ts'
+import { openReview, skipCoachButton, waitForCanvas, waitForDebrief } from '../e2e/student/steps.ts'
 import type { StudentSetup } from '../shared/review/debrief/students.ts'
 import { LARGE_FONT_PHONE, SIDEWAYS_PHONE, STUDENT_SCREENS, unscrolled, UPRIGHT_PHONE } from './layout-problems.ts'
 import { playSoloRound, situationsBySecond } from './solo-rounds.ts'
@@ -154,6 +154,8 @@ export async function tourSolo({ url, visit, capture, captureLight }: TourContex
 
   const { recording } = playSoloRound(mission, { seed: 1, durationMs: ROUND_MS, mistakePercent: 10 })
   await restartSolo(page, savedSoloRound(mission, recording, ROUND_MS))
+  await stop('cluster', '.debrief-cluster .lanes-drawing', [...STUDENT_SCREENS, unscrolled(PHONE_VIEWPORT)])
+  await openReview(page)
   await stop('second-try', '.debrief-offer', [...STUDENT_SCREENS, unscrolled(PHONE_VIEWPORT)])
   await activate(page, '[data-ready] .decision-option')
   await stop('second-try-verdict', '.debrief-verdict', REVIEW_SCREENS)

@@ -157,16 +157,12 @@ interface ReviewNotesProps {
 
 /** The lines below a review: first what belongs to its incident, and then what else the student could not see. */
 function ReviewNotes({ mission, debrief, review }: ReviewNotesProps) {
-  const { node, otherViolation, brokenAssumption } = debrief
+  const { node, brokenAssumption } = debrief
   const excused = brokenAssumption && withOwnNode(node, () => describeIncident(brokenAssumption, mission))
   // What concerns the whole round is said once, below the review on which the debrief opens.
-  const asides =
-    review !== debrief.firstReview
-      ? []
-      : [
-          withOwnNode(node, () => describeIsolation(mission, isolationsAt(debrief.isolations, review?.atMs))),
-          otherViolation && texts.otherViolation(otherViolation),
-        ].filter(Boolean)
+  const aside =
+    review === debrief.firstReview &&
+    withOwnNode(node, () => describeIsolation(mission, isolationsAt(debrief.isolations, review?.atMs)))
   return (
     <div class="debrief-note debrief-notes">
       {review && <IncidentNote mission={mission} review={review} ownNode={node} />}
@@ -175,9 +171,9 @@ function ReviewNotes({ mission, debrief, review }: ReviewNotesProps) {
           {review?.kind !== 'broken-assumption' && excused.harm?.sentence} <b>{excused.decision?.sentence}</b>
         </p>
       )}
-      {asides.length > 0 && (
+      {aside && (
         <p>
-          <b>{incidentText.aside}</b> {asides.join(' ')}
+          <b>{incidentText.aside}</b> {aside}
         </p>
       )}
     </div>

@@ -36,7 +36,11 @@ export function MistakeDiagram({ mission, recording, evaluation, review, missed 
   const { source } = review
   const diagram = useMemo(() => {
     if (source === null || width === 0) return null
-    return diagrams.drawDecision({ ...review.getMoment(), source }, { width, height }, [missed.message])
+    // The rest of its broadcast comes with it, which would otherwise seem to have skipped those nodes.
+    const { trace } = evaluation.results
+    const { action } = trace.messageOf(missed.message) ?? {}
+    const broadcast = trace.messages.filter(message => message.action === action).map(({ sent }) => sent)
+    return diagrams.drawDecision({ ...review.getMoment(), source }, { width, height }, broadcast)
   }, [diagrams, review, width, height])
   return (
     <div class="sequence-figure" ref={frame}>

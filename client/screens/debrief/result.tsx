@@ -1,20 +1,9 @@
 import type { ComponentChildren } from 'preact'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
-import { formatServedCounts, formatVerdict } from '#shared/describe/results.ts'
-import type { Mistake } from '#shared/sim/model/mistake.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
-import { verdictOf } from '#shared/sim/model/results.ts'
-import type { RoundResult } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
 import { Icon } from '../../components/icon.tsx'
 import { ScoreSummary } from '../../components/student-score.tsx'
 import { texts } from '#text/student-debrief'
-
-/** The result is the cluster's, so it must not call a safe reviewed move lucky. */
-function describeSafety(safety: RoundResult['safety'], reviewed: Mistake | null): string {
-  if (safety.isLucky && reviewed?.severity !== 'unsafe') return texts.result.luckElsewhere
-  return formatVerdict({ safety })
-}
 
 interface ResultBandProps {
   score: Debrief['score']
@@ -45,28 +34,5 @@ export function ResultBand({ score, goalResult, previousStars, grade, children }
         </p>
       )}
     </section>
-  )
-}
-
-interface ClusterResultProps {
-  mission: Mission
-  result: RoundResult
-  /** The mistake that the debrief shows. */
-  reviewed: Mistake | null
-}
-
-/** Shows the cluster's availability, and its safety if the round tested that. */
-export function ClusterResult({ mission, result, reviewed }: ClusterResultProps) {
-  return (
-    <div class="debrief-cluster">
-      <p>
-        {mission.play.resultLabels?.served ?? texts.result.served} <b>{formatServedCounts(result.availability)}</b>
-      </p>
-      {verdictOf({ safety: result.safety }) !== 'not-tested' && (
-        <p>
-          <b>{describeSafety(result.safety, reviewed)}</b>
-        </p>
-      )}
-    </div>
   )
 }

@@ -1,7 +1,7 @@
-// The screens after a round, in a class, in solo practice and in homework. First comes the review of one of the
-// student's decisions. A mistake can be tried again before its answer is shown, and a strip selects any other answer.
-// The secret roles, the question of a start position and the mission's illustrations follow, if there are any, and then
-// the closing card. No key of the round is a shortcut, because a student may still be pressing it.
+// The screens after a round, in a class, in solo practice and in homework. First comes the cluster's round, and then the
+// review of one of the student's decisions. A mistake can be tried again before its answer is shown, and a strip selects
+// any other answer. The secret roles, the question of a start position and the mission's illustrations follow, if there
+// are any, and then the closing card. No key of the round is a shortcut, because a student may still be pressing it.
 
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
@@ -11,6 +11,7 @@ import type { Debrief, RoundEvaluation } from '#shared/review/debrief/debrief.ts
 import type { Review } from '#shared/review/debrief/reviews.ts'
 import { cardToRepeat } from '#shared/review/debrief/second-try.ts'
 import type { SecondTry } from '#shared/review/debrief/second-try.ts'
+import { recordingEndMs } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
@@ -25,41 +26,19 @@ import { texts } from '#text/student-debrief'
 import { AnswerStrip } from './answer-strip.tsx'
 import { ClosingCard } from './closing-card.tsx'
 import type { CourseStanding } from './closing-card.tsx'
+import { ClusterSummary } from './cluster-summary.tsx'
 import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
 import { DecisionReview, MetricsReview } from './decision-review.tsx'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { StillBoard } from '../../components/moment/panes.tsx'
 import { preload } from '../../loader/lazy-import.ts'
 import type { MistakeDiagram } from './mistake-diagram.tsx'
-import { getTabItem, setTabItem } from '../../storage/tab-storage.ts'
-import { ClusterResult, ResultBand } from './result.tsx'
+import { ResultBand } from './result.tsx'
 import { SecondTryOffer } from './second-try.tsx'
-import { inputsOf } from '#shared/recording/format.ts'
+import { hasSeen, markSeen } from './seen.ts'
 import type { BoardSize } from '#shared/sim/model/view/board.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { StepReader } from '../../components/reader.tsx'
-
-// Remembers that a student has seen the first answer in their latest debrief. The debrief starts anew after a reload
-// and after each question of the instructor, and must not hide the answer again.
-
-/** Stands in for the tab's storage where that is blocked. */
-let seenInPage: string | undefined
-
-/** A solo round has no id. The times of its inputs tell it from another attempt with the same seed. */
-function fingerprintOf(recording: Recording): string {
-  const { missionId, seed, round } = recording.header
-  return [missionId, seed, round, inputsOf(recording).reduce((sum, { atMs }) => sum + atMs, 0)].join()
-}
-
-/** Returns whether this tab has shown the answer in a round's debrief. */
-const hasSeenAnswer = (recording: Recording): boolean =>
-  (seenInPage ?? getTabItem('seen-answer')) === fingerprintOf(recording)
-
-/** Records that this tab has shown the answer in a round's debrief. */
-function markAnswerSeen(recording: Recording): void {
-  seenInPage = fingerprintOf(recording)
-  setTabItem('seen-answer', seenInPage)
-}
 
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
 export const DEBRIEF_SLICE_MS = 250
@@ -90,7 +69,7 @@ export interface StudentDebriefProps {
   onReplay: (hash: string) => void
 }
 
-type Step = 'review' | 'position' | 'illustration' | 'closing'
+type Step = 'cluster' | 'review' | 'position' | 'illustration' | 'closing'
 
 /** Loads the diagram's code once it is needed. Until it arrives, which offline is never, a review shows its picture. */
 function useMistakeDiagram(isNeeded: boolean): typeof MistakeDiagram | undefined {
@@ -104,11 +83,11 @@ function useMistakeDiagram(isNeeded: boolean): typeof MistakeDiagram | undefined
 function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {
   const { mission, recording, names } = props
   const { play } = mission
-  const [stepIndex, setStepIndex] = useState(0)
+  const [stepIndex, setStepIndex] = useState(() => (hasSeen('seen-cluster', recording) ? 1 : 0))
   const [review, setReview] = useState(debrief.firstReview)
   // The reviews whose answers have been shown, each with its second try if there was one.
   const [revealed, setRevealed] = useState<ReadonlyMap<Review | null, SecondTry | null>>(
-    () => new Map(hasSeenAnswer(recording) ? [[debrief.firstReview, null]] : []),
+    () => new Map(hasSeen('seen-answer', recording) ? [[debrief.firstReview, null]] : []),
   )
   const missed = useMemo(() => review?.getMissedMessage() ?? null, [review])
   const Diagram = useMistakeDiagram(missed !== null)
@@ -116,6 +95,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const position = findStartPosition(mission, recording.header.settings.position)
   const size = useMediaQuery(NARROW_QUERY) ? COMPACT_BOARD : WIDE_BOARD
   const { nodes, settings } = recording.header
+  const round = { nodes, facts: props.liveEvaluation.results.trace.facts, endMs: recordingEndMs(recording) }
   const illustrations =
     play.illustrate?.(debrief.illustratedFacts, {
       size,
@@ -125,6 +105,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
       position: settings.position,
     }) ?? []
   const steps: Step[] = [
+    'cluster',
     'review',
     ...(position === undefined ? [] : (['position'] as const)),
     ...illustrations.map(() => 'illustration' as const),
@@ -138,9 +119,14 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     scrollTo(0, 0)
   }, [stepIndex, revealed])
 
+  function goOn(): void {
+    markSeen('seen-cluster', recording)
+    setStepIndex(stepIndex + 1)
+  }
+
   function showAnswer(secondTry: SecondTry | null): void {
     setRevealed(new Map(revealed).set(review, secondTry))
-    if (review === debrief.firstReview) markAnswerSeen(recording)
+    if (review === debrief.firstReview) markSeen('seen-answer', recording)
   }
 
   function renderReview() {
@@ -186,6 +172,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
               {renderReview()}
             </section>
           )}
+          {step === 'cluster' && <ClusterSummary mission={mission} debrief={debrief} round={round} names={names} />}
           {illustration !== undefined && <IllustrationScreen {...illustration} size={size} />}
           {step === 'position' && position !== undefined && (
             <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
@@ -199,21 +186,18 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
             {step === 'closing' && props.nextSteps}
             {openCard !== null && <Button onClick={() => showAnswer(null)}>{texts.offer.showAnswer}</Button>}
             {step !== 'closing' && openCard === null && (
-              <Button kind="primary" iconAfter="right" onClick={() => setStepIndex(stepIndex + 1)}>
-                {texts.continue}
+              <Button kind="primary" iconAfter="right" onClick={goOn}>
+                {step === 'cluster' ? texts.result.title : texts.continue}
               </Button>
             )}
           </div>
           <div class="debrief-links">
-            {step === 'review' && (
-              <ClusterResult mission={mission} result={debrief.result} reviewed={review?.source?.mistake ?? null} />
-            )}
             {stepIndex > 0 && (
               <button type="button" onClick={() => setStepIndex(stepIndex - 1)}>
                 {texts.back}
               </button>
             )}
-            {(step !== 'closing' || props.course === undefined) && (
+            {step !== 'cluster' && (step !== 'closing' || props.course === undefined) && (
               <Button icon="play" onClick={() => props.onReplay(replayHash)}>
                 {texts.replay}
               </Button>

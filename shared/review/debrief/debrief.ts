@@ -4,6 +4,7 @@
 import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
 import type { Stint } from '../../analysis/decisions/decision-quality.ts'
 import { testBlameInSteps } from '../../analysis/incidents/blame-test.ts'
+import type { Interval } from '../../analysis/incidents/involvement.ts'
 import { isUnsafe } from '../../analysis/root-cause.ts'
 import { watchResult } from '../../analysis/round-result.ts'
 import { inputsOf, recordingEndMs } from '../../recording/format.ts'
@@ -17,7 +18,7 @@ import type { Incident, IncidentOutline } from '../../sim/model/incident.ts'
 import { brokenAssumptionOf } from '../../sim/model/results.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RoundResult, StudentScore } from '../../sim/model/results.ts'
-import type { NodeId, RoundStart, Self } from '../../sim/model/types.ts'
+import type { NodeId, RoundStart, Self, SimMs } from '../../sim/model/types.ts'
 import type { Contribution } from '../../sim/model/view/contribution.ts'
 import type { GoalResult } from '../../sim/model/view/play.ts'
 import type { Simulation } from '../../sim/simulation.ts'
@@ -46,8 +47,12 @@ export interface Debrief extends Reviews {
   score: StudentScore | null
   /** Null if the goal is not a number, the seat changed hands, or the student violated safety. */
   goalResult: GoalResult | null
-  /** The cluster's first violation of safety, unless one is traced to the student. */
-  otherViolation: FactOf<'violated'> | null
+  /** The cluster's violations that count against its safety. */
+  safetyViolations: readonly FactOf<'violated'>[]
+  /** The times for which the student had the node, in order. */
+  periods: readonly Interval[]
+  /** The complaints that reached the node in those periods. */
+  complaints: readonly FactOf<'complaint-received'>[]
   /** The best incident that followed from a broken assumption. */
   brokenAssumption: Incident | null
   isolations: readonly Isolation[]
@@ -120,6 +125,13 @@ const violatesSafety = ({ violation }: IncidentOutline): boolean => violation !=
 const isExcused = ({ node, violation }: IncidentOutline): boolean =>
   node === null && violation !== null && brokenAssumptionOf(violation) !== undefined
 
+/** Returns the time of each of a student's stints. One ends where the seat's next in `all` begins. */
+const periodsOf = (own: readonly Stint[], all: readonly Stint[], endMs: SimMs): Interval[] =>
+  own.map(({ seat, handover, fromMs }) => {
+    const ofSeat = all.filter(stint => stint.seat === seat)
+    return { fromMs, toMs: ofSeat[ofSeat.findIndex(stint => stint.handover === handover) + 1]?.fromMs ?? endMs }
+  })
+
 /**
  * Builds a seat's debrief incrementally. The recording must be from this version. Passing the
  * `liveEvaluation` of a round that ran in this page saves a replay. `stints` are the student's at this seat, from that
@@ -148,6 +160,8 @@ export function* buildDebriefInSteps(
   const isBlamed = incidents.outlines().some(outline => ownMistakes.has(outline.id) && violatesSafety(outline))
   const brokenAssumption = incidents.best(isExcused)
   const isolations = findIsolations(mission, results.trace, node)
+  const periods = periodsOf(own, results.quality.stints(), endMs)
+  const { facts } = results.trace
   const moments = new RoundMoments({ mission, recording, endMs, ...(checkpoints && { checkpoints }) }, results)
   return {
     ...(yield* listReviewsInSteps({
@@ -164,13 +178,19 @@ export function* buildDebriefInSteps(
     result: results.result(),
     lanes: lanes.lanes(),
     score: results.scoreOf(own),
-    goalResult: isBlamed || isShared ? null : (mission.play.goalResult?.(results.trace.facts, node) ?? null),
-    otherViolation: isBlamed ? null : (results.occurrences().find(({ effect }) => isUnsafe(effect))?.effect ?? null),
+    goalResult: isBlamed || isShared ? null : (mission.play.goalResult?.(facts, node) ?? null),
+    safetyViolations: facts.filter(fact => fact.kind === 'violated').filter(isUnsafe),
+    periods,
+    complaints: facts
+      .filter(fact => fact.kind === 'complaint-received')
+      .filter(
+        fact => fact.node === node && periods.some(({ fromMs, toMs }) => fromMs <= fact.atMs && fact.atMs <= toMs),
+      ),
     brokenAssumption,
     isolations,
     contributions: findContributions({ mission, settings: header.settings, results, node, stints: own }),
     metrics: metricValues(metrics, endMs),
     finalSelf: getSim().world.nodes[seat]?.isUp === true ? getSim().self(seat) : null,
-    illustratedFacts: mission.play.illustrate === undefined ? [] : results.trace.facts,
+    illustratedFacts: mission.play.illustrate === undefined ? [] : facts,
   }
 }

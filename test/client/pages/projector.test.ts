@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { NEEDLESS, unsafe } from '#shared/sim/model/mistake.ts'
 import {
   describeBrokenAssumption,
   describeLargeClass,
@@ -10,7 +9,6 @@ import {
 } from '#client/pages/projector/chart.tsx'
 import { noteOf } from '#client/pages/projector/chart-layout.ts'
 import { ServedShares } from '#client/pages/projector/served-shares.tsx'
-import { ClusterResult } from '#client/screens/debrief/result.tsx'
 import { missions } from '#shared/missions/index.ts'
 import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
 
@@ -26,22 +24,10 @@ test('names a broken assumption on the projector, and does not call its cluster 
   expect(describeBrokenAssumption([result], missions['lease'])).toBeUndefined()
 })
 
-test('says when no invariant was exercised, on the projector, and gives the student no verdict', () => {
+test('says when no invariant was exercised, on the projector', () => {
   const exercised = { ...result, safety: { causes: 0, violations: 0, isExercised: true } }
   expect(describeResults({ round: 1, clusters: [exercised] }, null)).toBe('')
   expect(describeResults({ round: 1, clusters: [exercised, result] }, null)).toBe('Not tested: 1.')
-  const band = ClusterResult({ mission: missions['election']!, result: INITIAL_RESULT, reviewed: null })
-  expect(JSON.stringify(band)).not.toMatch(/Safe|Not tested/)
-})
-
-test.each([
-  [unsafe('secondVote', {}), true],
-  [NEEDLESS, false],
-  [null, false],
-])('a student’s result speaks of risk only above an unsafe move: %j', (reviewed, isLucky) => {
-  const lucky = { ...INITIAL_RESULT, safety: { ...INITIAL_RESULT.safety, isLucky: true } } as const
-  const band = ClusterResult({ mission: missions['election']!, result: lucky, reviewed })
-  expect(JSON.stringify(band).includes('Safe but risky')).toBe(isLucky)
 })
 
 test('calls a cluster that was not tested neither safe nor unsafe', () => {

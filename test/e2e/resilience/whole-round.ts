@@ -76,7 +76,8 @@ export async function playFullRound(
   await expectOk(instructor.command({ kind: 'end' }))
   await clock.advance(100)
   await expectDebrief(browser)
-  await expectText('.debrief-cluster', /cluster served/)
+  await expectText('.debrief-cluster', /Your cluster: .*Requests served/s)
+  await expectText('.lanes-drawing')
 
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
   await browser.goto(`${url}/replay/${id}`)

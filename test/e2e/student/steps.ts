@@ -44,9 +44,18 @@ export async function chooseOption(page: Page, id: string): Promise<void> {
 
 export const waitForRound = (page: Page): Promise<void> => page.locator('.round-timer').waitFor()
 
-/** Waits for the debrief, and goes past its offer of a second try, by keyboard and in any language. */
-export async function waitForDebrief(page: Page): Promise<void> {
+/** The button that leads from the cluster's screen to the student's own result. */
+export const RESULT_BUTTON = '[data-step="cluster"] .button-primary'
+
+/** Waits for the debrief, and goes past the cluster's screen, by keyboard and in any language. */
+export async function openReview(page: Page | FrameLocator): Promise<void> {
   await page.locator('.debrief-screen').waitFor()
+  if (await page.locator(RESULT_BUTTON).isVisible()) await page.locator(RESULT_BUTTON).press('Enter')
+}
+
+/** Opens the debrief's review, and goes past its offer of a second try. */
+export async function waitForDebrief(page: Page): Promise<void> {
+  await openReview(page)
   const showAnswer = page.locator('.debrief-offer + footer .debrief-buttons > :last-child')
   if (await showAnswer.isVisible()) await showAnswer.press('Enter')
 }

@@ -1,6 +1,7 @@
 // Two students play a scene of each mission on their pages, and read its debrief.
 
 import { describe, expect, test } from 'vitest'
+import { texts as debriefText } from '#text/student-debrief'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Tab } from '../harness/tab.ts'
 import { showSection } from '../instructor/steps.ts'
@@ -79,7 +80,8 @@ describe('crdt', () => {
     await story.end()
     expect(await reviewKind(a)).toBe('safety-violation')
     expect(a.texts('.debrief-headline').join()).toContain('you dropped milk with tag A2')
-    await b.find('.debrief-note', 'Your cluster had a safety violation')
+    await b.click('button', debriefText.back)
+    await b.find('.debrief-cluster', /Not safe.*safety violation/)
     await a.findControl('link', 'Your worksheet')
   })
 

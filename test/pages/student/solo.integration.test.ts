@@ -19,6 +19,7 @@ import {
   showOption,
   startSoloRound,
   waitForBoard,
+  openReview,
   waitForDebrief,
 } from './steps.ts'
 
@@ -158,9 +159,11 @@ describe('a solo round with a running clock', () => {
 })
 
 describe('the debrief', () => {
-  function openDebrief(missionId: string, mistakePercent: number): Promise<Tab> {
+  async function openDebrief(missionId: string, mistakePercent: number): Promise<Tab> {
     const { recording } = playSoloRound(missions[missionId]!, { seed: 1, mistakePercent, durationMs: 120_000 })
-    return resumeSoloRound(site.newProfile(), recording, 120_000)
+    const tab = await resumeSoloRound(site.newProfile(), recording, 120_000)
+    await openReview(tab)
+    return tab
   }
 
   async function findReplay(tab: Tab): Promise<Tab> {
@@ -180,6 +183,7 @@ describe('the debrief', () => {
   test('tells a faultless student who began to lead while their node was cut off, as the replay lists', async () => {
     const recording = playDecisionCards(missions['replicated-log']!, { seed: 1, isSolo: true, stage: 'guided' })
     const tab = await resumeSoloRound(site.newProfile(), recording, recording.header.settings.durationMs)
+    await openReview(tab)
     await tab.find('.debrief-notes', 'node B began to act as the leader')
     await tab.click('button', debriefText.replay)
     await (await findReplay(tab)).find('.replay-list', 'The node was cut off')
@@ -194,6 +198,7 @@ describe('the debrief', () => {
     const entries = recording.entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs)
     const tab = await resumeSoloRound(site.newProfile(), { ...recording, entries }, untilMs)
     await chooseMenuItem(tab, soloText.end)
+    await openReview(tab)
     await tab.find(`.score-stars[data-stars="${stars}"]`)
     await continueToClosing(tab)
     expect(JSON.parse(tab.profile.localStorage.getItem('netsplit-progress') ?? '{"rounds":{}}').rounds).toEqual(rounds)

@@ -85,10 +85,16 @@ export async function passTimeCall(tab: Tab): Promise<void> {
   if (tab.all('.time-call').length > 0) await tab.advance(TIME_CALL_MS_MIN, TIME_CALL_MS_MIN)
 }
 
-/** Waits for the debrief, and goes past its offer of a second try. */
-export async function waitForDebrief(tab: Tab): Promise<void> {
+/** Waits for the debrief, and goes past the cluster's screen. */
+export async function openReview(tab: Tab): Promise<void> {
   await passTimeCall(tab)
   await tab.find('.debrief-screen')
+  if (tab.all('.debrief-cluster').length > 0) await tab.click('button', debriefText.result.title)
+}
+
+/** Opens the debrief's review, and goes past its offer of a second try. */
+export async function waitForDebrief(tab: Tab): Promise<void> {
+  await openReview(tab)
   if (tab.all('.debrief-offer').length > 0) await tab.click('button', debriefText.offer.showAnswer)
 }
 

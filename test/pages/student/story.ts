@@ -13,7 +13,7 @@ import type { Site } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { openClass } from '../instructor/steps.ts'
 import { expectOk, factsOf } from '../../server/harness/classroom.ts'
-import { chooseOption, passTimeCall, showOption, waitForDebrief } from './steps.ts'
+import { chooseOption, openReview, passTimeCall, showOption, waitForDebrief } from './steps.ts'
 
 type SetUp = Omit<Extract<InstructorCommand, { kind: 'set-up' }>, 'kind'>
 type StoryOptions = Partial<SetUp> & { missionId: string; seed?: number; names?: readonly string[] }
@@ -116,7 +116,7 @@ async function briefClass(site: Site, names: readonly string[], setUp: SetUp) {
       await advance(STEP_MS)
       for (const tab of tabs) await passTimeCall(tab)
       for (const tab of tabs) tab.isClockHeld = false
-      for (const tab of tabs) await (offersTry ? tab.find('.debrief-screen') : waitForDebrief(tab))
+      for (const tab of tabs) await (offersTry ? openReview(tab) : waitForDebrief(tab))
     },
   }
 }

@@ -2,7 +2,7 @@
 // rows of its faults. Each text has a number, so that a reader can give a verdict on it.
 
 import { panelTitleOf } from '#shared/review/debrief/describe-review.ts'
-import { describeContributingMistake, describeIncident } from '#shared/describe/incident.ts'
+import { describeContributingMistake, describeExposure, describeIncident } from '#shared/describe/incident.ts'
 import { withOwnNode } from '#shared/describe/own-node.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
@@ -174,20 +174,17 @@ function printOption({ label, note, pressed, right, isAllowed }: MarkedOption): 
 
 /** Returns the lines below the review on which a debrief opens, as `ReviewNotes` has them. */
 function notesOf(mission: Mission, debrief: Debrief, review: Review): string[] {
-  const { otherViolation, brokenAssumption, isolations } = debrief
+  const { brokenAssumption, isolations } = debrief
   const { incident } = review.getMoment()
-  const fault = incident && describeIncident(incident, mission).fault
+  const fault = incident?.fault ?? review.getMissedMessage()
   const related = incident && describeContributingMistake(incident, mission)
   const excused = brokenAssumption && describeIncident(brokenAssumption, mission)
-  const asides = [
-    describeIsolation(mission, isolationsAt(isolations, review.atMs)),
-    otherViolation && debriefText.otherViolation(otherViolation),
-  ].filter(Boolean)
+  const aside = describeIsolation(mission, isolationsAt(isolations, review.atMs))
   return [
-    fault && `${debriefText.notes.fault(fault)} ${fault.sentence}`,
+    fault && `${debriefText.notes.fault(fault)} ${describeExposure(fault, mission)}`,
     related && `${incidentText.related(related)} ${related.sentence}`,
     excused && [review.kind !== 'broken-assumption' && excused.harm?.sentence, excused.decision?.sentence],
-    asides.length > 0 && [incidentText.aside, ...asides],
+    aside && [incidentText.aside, aside],
   ].flatMap(note => (note ? [note].flat().filter(Boolean).join(' ') : []))
 }
 

@@ -6,11 +6,12 @@ import type { Json } from '#shared/util/json.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
+import { encodeRecording, inputsOf, recordingEndMs } from '#shared/recording/format.ts'
 import { playWithStudents } from './students.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { describeIsolation, isolationsAt } from '#shared/review/debrief/isolation.ts'
+import { playMessyRound } from '../story/messy-round.ts'
 import { playCardClass } from '../../missions/cause-samples.ts'
 import { playDecisionCards } from '../../missions/card-students.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
@@ -139,7 +140,7 @@ describe('debrief', () => {
     )
     expect(runToCompletion(buildDebriefInSteps(heartbeat, recording, 2))).toMatchObject({
       reviews: [],
-      otherViolation: { atMs: 26_000 },
+      safetyViolations: [{ atMs: 26_000 }],
     })
   })
 
@@ -148,9 +149,26 @@ describe('debrief', () => {
       result: { safety: { causes: 1, violations: 1 } },
       score: { moves: { wrong: 1 } },
       firstReview: { atMs: 26_000, kind: 'mistake', isHarmful: true },
-      otherViolation: null,
     })
   })
+})
+
+test('lists only the complaints that reached the node while the student had it', { tags: 'slow' }, () => {
+  const mission = missions['quorum-store']!
+  const { recording } = playMessyRound(mission, 2)
+  const { node, atMs } = replay(recording).facts.find(fact => fact.kind === 'complaint-received')!
+  const seat = recording.header.nodes.indexOf(node)
+  const handOver = (seatedAtMs: number): Debrief => {
+    const handover: Input = { kind: 'seat', atMs: seatedAtMs, seat, playedBy: 'student', handover: 0 }
+    const inputs = [...inputsOf(recording), handover].toSorted((a, b) => a.atMs - b.atMs)
+    return runToCompletion(
+      buildDebriefInSteps(mission, recordInputs(mission, 2, recording.header.settings, inputs), seat),
+    )
+  }
+  expect(handOver(0).complaints).toContainEqual(expect.objectContaining({ node, atMs }))
+  const { complaints, periods } = handOver(atMs + 1)
+  expect(periods).toEqual([{ fromMs: atMs + 1, toMs: recordingEndMs(recording) }])
+  expect(complaints).not.toContainEqual(expect.objectContaining({ atMs }))
 })
 
 describeEachMission(mission => {
