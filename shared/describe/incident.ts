@@ -7,7 +7,7 @@ import { unreachable } from '../sim/model/assert.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { DELAY } from '../sim/model/mistake.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
-import type { SimMs } from '../sim/model/types.ts'
+import type { NodeId, SimMs } from '../sim/model/types.ts'
 import { isWait } from '../sim/model/wait.ts'
 import { describeFact, describeViolation, messageName } from './facts.ts'
 import { assumptionName, invariantName } from './invariant-name.ts'
@@ -68,9 +68,16 @@ export function describeRelated({ node, mistake }: RelatedMistake, mission: Miss
   return headline === undefined ? sentence : `${headline}.`
 }
 
-/** Names the nearest other suspect of an incident's violation. Null if it has no culprit, or this repeats its own. */
-export function describeContributingMistake(incident: Incident, mission: Mission): TimedSentence | null {
-  const nearest = incident.related.find(({ isSuspect }) => isSuspect)
+/**
+ * Names the nearest other suspect of an incident's violation. Null if it has no culprit, or this repeats its own. It
+ * leaves out the `privateNodes`, whose answers the reader may not see.
+ */
+export function describeContributingMistake(
+  incident: Incident,
+  mission: Mission,
+  privateNodes: readonly NodeId[] = [],
+): TimedSentence | null {
+  const nearest = incident.related.find(({ isSuspect, node }) => isSuspect && !privateNodes.includes(node))
   if (nearest === undefined || incident.node === null) return null
   const isRepetition = nearest.node === incident.node && nearest.mistake.code === incident.mistake?.code
   return isRepetition ? null : { atMs: nearest.atMs, sentence: describeRelated(nearest, mission) }

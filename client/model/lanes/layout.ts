@@ -27,7 +27,7 @@ const BAND_WIDTH_MIN = 8
 /** One lane alone gets half as many. */
 const FAULT_ROWS_MAX = 4
 const TICK_SPACING_MIN = 56
-const TICK_INTERVALS_MS = [10_000, 30_000, 60_000, 120_000, 300_000, 600_000, 1_800_000]
+const TICK_INTERVALS_MS = [1_000, 5_000, 10_000, 30_000, 60_000, 120_000, 300_000, 600_000, 1_800_000]
 const TICKS_MAX = 10
 /** In a narrower drawing, the legend also uses the room below the headings. */
 const NARROW_WIDTH = 600

@@ -201,6 +201,12 @@ export class ReplayLists {
     return this.#incidents.length > 0
   }
 
+  /** If the reader is a student, the nodes that a classmate played at any time. */
+  get classmateNodes(): NodeId[] {
+    const nodes = this.#info?.viewer === 'student' ? this.#round.replayed.recording.header.nodes : []
+    return nodes.filter(node => this.playersOf(node).some(({ isDisclosed }) => !isDisclosed))
+  }
+
   playersOf(node: NodeId): readonly Player[] {
     return getOrInsert(this.#players, node, () => playersOf(this.#round, this.#info, node))
   }

@@ -51,7 +51,9 @@ function IncidentSentences({ navigator, incident }: { navigator: ReplayNavigator
   // The sentence of a violation that the decision itself commits would only repeat the decision's.
   const isImmediate = incident.node !== null && incident.complaint === null && harm?.atMs === decision?.atMs
   const { mission, evaluation } = navigator.round
-  const related = evaluation && withOwnNode(ownNode, () => describeContributingMistake(incident, mission))
+  const related =
+    evaluation &&
+    withOwnNode(ownNode, () => describeContributingMistake(incident, mission, navigator.lists.classmateNodes))
   return (
     <>
       {decision && (

@@ -11,7 +11,6 @@ import { describeContributingMistake, describeExposure, describeIncident } from 
 import { withOwnNode } from '#shared/describe/own-node.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { NodeId } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import { SegmentedControl } from '../../components/controls.tsx'
 import { Emphasis } from '../../components/emphasis.tsx'
@@ -128,11 +127,12 @@ export function MetricsReview({ mission, debrief, viewer }: { mission: Mission; 
   )
 }
 
-/** Says what else led up to a mistake or its harm: the fault, and the nearest other suspect unless it repeats the student's own. */
-function IncidentNote({ mission, review, ownNode }: { mission: Mission; review: Review; ownNode: NodeId }) {
+/** Says what else led up to a mistake or its harm: the fault, and the nearest other suspect that is no classmate. */
+function IncidentNote({ mission, review, debrief }: { mission: Mission; review: Review; debrief: Debrief }) {
+  const { node: ownNode, classmateNodes } = debrief
   const { incident } = review.getMoment()
   const fault = incident?.fault ?? review.getMissedMessage()
-  const related = incident && withOwnNode(ownNode, () => describeContributingMistake(incident, mission))
+  const related = incident && withOwnNode(ownNode, () => describeContributingMistake(incident, mission, classmateNodes))
   return (
     <p>
       {fault && (
@@ -165,7 +165,7 @@ function ReviewNotes({ mission, debrief, review }: ReviewNotesProps) {
     withOwnNode(node, () => describeIsolation(mission, isolationsAt(debrief.isolations, review?.atMs)))
   return (
     <div class="debrief-note debrief-notes">
-      {review && <IncidentNote mission={mission} review={review} ownNode={node} />}
+      {review && <IncidentNote mission={mission} review={review} debrief={debrief} />}
       {excused && (
         <p class="debrief-assumption">
           {review?.kind !== 'broken-assumption' && excused.harm?.sentence} <b>{excused.decision?.sentence}</b>

@@ -39,6 +39,8 @@ const CHECKPOINT_COUNT = 3
 /** One student's debrief. Its text is in the language of the mission that produced it. */
 export interface Debrief extends Reviews {
   node: NodeId
+  /** The other nodes that a student played at any time. */
+  classmateNodes: readonly NodeId[]
   /** The cluster's result. */
   result: RoundResult
   /** The states of all nodes, by seat. */
@@ -175,6 +177,9 @@ export function* buildDebriefInSteps(
       isolations,
     })),
     node,
+    classmateNodes: header.nodes.filter(
+      other => other !== node && results.quality.stints().some(stint => stint.node === other && stint.hadStudent),
+    ),
     result: results.result(),
     lanes: lanes.lanes(),
     score: results.scoreOf(own),

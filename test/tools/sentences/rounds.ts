@@ -177,7 +177,7 @@ function notesOf(mission: Mission, debrief: Debrief, review: Review): string[] {
   const { brokenAssumption, isolations } = debrief
   const { incident } = review.getMoment()
   const fault = incident?.fault ?? review.getMissedMessage()
-  const related = incident && describeContributingMistake(incident, mission)
+  const related = incident && describeContributingMistake(incident, mission, debrief.classmateNodes)
   const excused = brokenAssumption && describeIncident(brokenAssumption, mission)
   const aside = describeIsolation(mission, isolationsAt(isolations, review.atMs))
   return [

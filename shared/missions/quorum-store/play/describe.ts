@@ -10,7 +10,7 @@ import { describeFactByKind } from '../../kit/view.ts'
 import type { Badge, Lane } from '../../kit/view.ts'
 import { activeRequests } from '../protocol.ts'
 import { currentEpoch, keysInEpoch, quorumSizes, UNWRITTEN } from '../state.ts'
-import type { Message, QuorumStoreTypes, Self } from '../state.ts'
+import type { Message, QuorumStoreTypes, Self, Version } from '../state.ts'
 
 /** Returns a message's fields as its text names them. The screens call a version's counter the version. */
 function argumentsOf(message: Message) {
@@ -32,8 +32,8 @@ function badgeOfSubject(
  * A stale replica's segment outlasts those of the other lanes.
  */
 function lane(self: Self): Lane<BadgesText> {
-  // Concurrent writes have the same counter, and differ in their writer.
-  const labelOf = ([counter, writer]: readonly [number, string]): string => `v${counter}${writer.toLowerCase()}`
+  // Concurrent writes have the same counter, and mostly differ in their coordinator, with which a write's id begins.
+  const labelOf = ([counter, id]: Version): string => `v${counter}${id.slice(0, 1).toLowerCase()}`
   const [key] = keysInEpoch(currentEpoch(self.timings))
   for (const { request, coordination } of activeRequests(self)) {
     if (request.operation.key !== key || coordination.valueToStore === null) continue

@@ -7,6 +7,7 @@ import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { describeListedFault } from '#client/model/replay/replay-text.ts'
 import { isDecision, isProblem, nodeOf, ReplayLists } from '#client/model/replay/rows.ts'
 import { describeFact } from '#shared/describe/facts.ts'
+import { describeContributingMistake } from '#shared/describe/incident.ts'
 import { missions } from '#shared/missions/index.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -81,6 +82,19 @@ describe("a student's replay", () => {
   test("lists and marks no classmate's mistake", () => {
     const decisions = [...lists.cluster.filter(isDecision), ...lists.mistakes(false)]
     expect(new Set(decisions.map(nodeOf))).toEqual(new Set([best.node]))
+  })
+
+  test("names no classmate's mistake beside the student's own", () => {
+    const suspect = {
+      fact: other.decision.n,
+      node: other.node!,
+      atMs: 0,
+      mistake: other.mistake!,
+      isSuspect: true,
+    } as const
+    const incident = { ...best, related: [suspect] }
+    expect(describeContributingMistake(incident, round.mission)?.sentence).toContain(other.node)
+    expect(describeContributingMistake(incident, round.mission, lists.classmateNodes)).toBeNull()
   })
 
   test("still lists the violation that followed a classmate's mistake", () => {
