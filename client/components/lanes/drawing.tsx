@@ -14,6 +14,8 @@ const BASELINE = FONT * 0.35
 const CROSS_PATH = 'M-3.5-3.5l7 7m0-7l-7 7'
 const GLYPH_PATHS = { mistake: CROSS_PATH, harm: CROSS_PATH, violation: VIOLATION_PATH, served: null, unserved: null }
 
+const drawIntercept = ({ x, y }: Pick<Box, 'x' | 'y'>): string => `M${x} ${y}v4`
+
 const rectOf = ({ x, y, width, height }: Box): Box => ({ x, y, width, height })
 
 /** A group of marks around the origin. In the legend it has no count. */
@@ -37,6 +39,8 @@ function Legend({ legend }: Pick<LanesLayout, 'legend'>) {
     <g transform={`translate(${x + MARK_HEIGHT / 2} ${y})`}>
       {kind === 'hit' ? (
         <rect class="lanes-hit" x={-MARK_HEIGHT / 2} y={-1} width={MARK_HEIGHT} height={2.5} />
+      ) : kind === 'intercepted' ? (
+        <path class="lanes-intercept" d={[-4, 0, 4].map(x => drawIntercept({ x, y: -2 })).join('')} />
       ) : kind === 'third' || kind === 'full' ? (
         <g class={`lanes-shade is-${kind}`}>
           <rect x={-MARK_HEIGHT / 2} y={-FONT / 2} width={MARK_HEIGHT} height={FONT} />
@@ -55,7 +59,7 @@ function Legend({ legend }: Pick<LanesLayout, 'legend'>) {
 
 /** The contents of an `svg` element of the class `lanes-drawing`. `ownNode` is the reader's, which is marked. */
 export function LanesDrawing({ layout, ownNode }: { layout: LanesLayout; ownNode: NodeId | null }) {
-  const { track, headings, bars, hits, marks, ticks, legend } = layout
+  const { track, headings, bars, hits, intercepts, marks, ticks, legend } = layout
   const hatchId = useId()
   return (
     <g font-size={FONT}>
@@ -77,7 +81,7 @@ export function LanesDrawing({ layout, ownNode }: { layout: LanesLayout; ownNode
           <g class={`lanes-bar is-${kind}`} data-id={id}>
             <title>{text}</title>
             <rect {...rectOf(box)} fill={isHatched ? `url(#${hatchId})` : undefined} />
-            {label !== null && isHatched && (
+            {label !== null && isHatched && label.x < box.x + box.width && (
               <rect
                 class="lanes-plate"
                 x={label.x - PADDING + 0.5}
@@ -97,6 +101,7 @@ export function LanesDrawing({ layout, ownNode }: { layout: LanesLayout; ownNode
       {hits.map(box => (
         <rect class="lanes-hit" {...box} />
       ))}
+      <path class="lanes-intercept" d={intercepts.map(drawIntercept).join('')} />
       {marks.map(({ id, x, y, text, ...shape }) => (
         <g class={`lanes-mark is-${shape.kind}`} data-id={id || undefined} transform={`translate(${x} ${y})`}>
           <title>{text}</title>

@@ -33,9 +33,13 @@ function describeRows({ overview, onlyNode, names }: LanesProps): [heading: stri
     [texts.faults, describeSpans(faults)],
     ...lanes
       .filter(({ node }) => (onlyNode ?? node) === node)
-      .map(({ node, states, mistakes }): [string, string] => [
+      .map(({ node, states, mistakes, interceptedMs }): [string, string] => [
         `${texts.node({ node })} ${names?.[node] ?? ''}`.trim(),
-        [describeSpans(states), ...(mistakes.length > 0 ? [texts.mistakes, describeMarks(mistakes)] : [])].join(' '),
+        [
+          describeSpans(states),
+          ...(interceptedMs.length > 0 ? [texts.intercepted({ count: interceptedMs.length })] : []),
+          ...(mistakes.length > 0 ? [texts.mistakes, describeMarks(mistakes)] : []),
+        ].join(' '),
       ]),
     [texts.violations, describeMarks(violations)],
     [texts.clients, requests.length === 0 ? '' : texts.requests({ served, count: requests.length })],

@@ -14,6 +14,7 @@ export const PADDING = 4
 const LANE_HEIGHT = 21
 /** Below a lane, with room for the line of a fault. */
 const LANE_GAP = 5
+const INTERCEPT_SPACING = 4
 const ROW_GAP = 2
 const AXIS_HEIGHT = 18
 const LEGEND_LINE_HEIGHT = 20
@@ -57,7 +58,7 @@ export interface MarkGroup extends Pick<Mark, 'id' | 'text'> {
 }
 
 interface LegendItem {
-  kind: MarkKind | Shade | 'hit'
+  kind: MarkKind | Shade | 'hit' | 'intercepted'
   text: string
 }
 
@@ -70,6 +71,8 @@ export interface LanesLayout {
   bars: Bar[]
   /** The lines below the lanes that a fault hit. */
   hits: Box[]
+  /** The points below the lanes at which the adversary took a message. */
+  intercepts: { x: number; y: number }[]
   marks: MarkGroup[]
   ticks: { x: number; text: string }[]
   legend: (LegendItem & { x: number; y: number })[]
@@ -213,10 +216,11 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
     width: Math.max(widthMin, xOf(toMs) - xOf(fromMs)),
     height,
   })
-  const layout: Pick<LanesLayout, 'headings' | 'bars' | 'hits' | 'marks'> = {
+  const layout: Pick<LanesLayout, 'headings' | 'bars' | 'hits' | 'intercepts' | 'marks'> = {
     headings: [],
     bars: [],
     hits: [],
+    intercepts: [],
     marks: [],
   }
   let top = ROW_GAP
@@ -240,7 +244,7 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
     top += (1 + Math.max(...bands.map(({ row }) => row))) * (MARK_HEIGHT + ROW_GAP) + ROW_GAP
   }
 
-  for (const { node, states, mistakes } of lanes) {
+  for (const { node, states, mistakes, interceptedMs } of lanes) {
     const y = top + LANE_HEIGHT / 2
     const marks = groupMarks('mistake', mistakes, y, xOf)
     layout.headings.push({ y, text: truncate(titleOf(node), gutter), node })
@@ -251,6 +255,8 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
     }
     for (const fault of overview.faults)
       if (fault.nodes.includes(node)) layout.hits.push(boxOf(fault, top + LANE_HEIGHT + 0.5, 2.5, 2))
+    const columns = new Set(interceptedMs.map(atMs => INTERCEPT_SPACING * Math.round(xOf(atMs) / INTERCEPT_SPACING)))
+    layout.intercepts.push(...Array.from(columns, x => ({ x, y: top + LANE_HEIGHT })))
     top += LANE_HEIGHT + LANE_GAP
   }
 
@@ -271,12 +277,19 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
   }
 
   const track = { x: left, y: 0, width: trackWidth, height: top }
-  const kinds = (['hit', 'mistake', 'harm', 'violation', 'served', 'unserved'] as const).filter(kind =>
-    kind === 'hit' ? layout.hits.length > 0 : layout.marks.some(mark => mark.kind === kind),
-  )
-  const items = [
+  const served = requests.filter(({ isServed }) => isServed).length
+  const totals = { served, unserved: requests.length - served }
+  const kinds = [
+    ...(layout.hits.length > 0 ? (['hit'] as const) : []),
+    ...(layout.intercepts.length > 0 ? (['intercepted'] as const) : []),
+    ...(['mistake', 'harm', 'violation'] as const).filter(kind => layout.marks.some(mark => mark.kind === kind)),
+  ]
+  const items: LegendItem[] = [
     ...overview.shades.map(({ fill, text }) => ({ kind: fill, text })),
     ...kinds.map(kind => ({ kind, text: texts.legend[kind] })),
+    ...(['served', 'unserved'] as const).flatMap(kind =>
+      totals[kind] > 0 ? { kind, text: texts.total({ text: texts.legend[kind], count: totals[kind] }) } : [],
+    ),
   ]
   const legend = layOutLegend(isWhole ? items : [], width < NARROW_WIDTH ? 0 : left, top + AXIS_HEIGHT, width)
   const bottom = legend.at(-1)?.y

@@ -47,6 +47,14 @@ interface FaultSpan extends Span {
   nodes: readonly NodeId[]
 }
 
+interface Lane {
+  node: NodeId
+  states: readonly StateSpan[]
+  mistakes: readonly MistakeMark[]
+  /** When the mission's adversary dropped or held a message of this node. It lasts too long to be told by a band. */
+  interceptedMs: readonly SimMs[]
+}
+
 export type Shade = Exclude<LaneBadge['fill'], 'empty'>
 
 /** Every list is in time order. */
@@ -54,7 +62,7 @@ export interface Overview {
   endMs: SimMs
   faults: readonly FaultSpan[]
   /** Empty for an earlier round, like `requests`. */
-  lanes: readonly { node: NodeId; states: readonly StateSpan[]; mistakes: readonly MistakeMark[] }[]
+  lanes: readonly Lane[]
   /** What each darker or lighter shade stands for in this round, so that a state without room for its label is known. */
   shades: readonly { fill: Shade; text: string }[]
   violations: readonly Mark[]
@@ -100,20 +108,32 @@ function commonStart([first = '', ...others]: readonly string[]): string {
   return count === -1 ? first : words.slice(0, count).join(' ').replace(/,$/, '')
 }
 
-/** Names each shade by the kinds of state that have it, such as "suspects" for all suspicions. */
-function listShades({ mission, lanes }: OverviewSource): Overview['shades'] {
-  const states = (lanes ?? []).flat().flatMap(({ state }) => state ?? [])
-  return (['third', 'full'] as const).flatMap(fill => {
-    const kinds = groupBy(
-      states.filter(state => state.fill === fill),
-      ({ summary }) => summary?.code,
-    )
-    const names = [...kinds.values()].map(kind =>
-      commonStart(kind.map(({ summary }) => mission.view.describeBadge(summary))),
-    )
-    return names.length === 0 || names.includes('') ? [] : { fill, text: [...new Set(names)].join(' / ') }
-  })
+type KindNames = ReadonlyMap<string | undefined, string>
+
+/** Names each kind of state by its code, such as "suspects" for all suspicions. A name may be empty. */
+const nameKinds = ({ view }: Mission, states: readonly LaneBadge[]): KindNames =>
+  new Map(
+    Array.from(
+      groupBy(states, ({ summary }) => summary?.code),
+      ([code, ofKind]) => [code, commonStart(ofKind.map(({ summary }) => view.describeBadge(summary)))],
+    ),
+  )
+
+/** Returns a state's label, or else the words that set it apart from others of its kind, such as the suspect. */
+function shortenState({ view }: Mission, { state }: Segment, kindNames: KindNames): string {
+  if (state === null || state.label !== '') return state?.label ?? ''
+  const name = kindNames.get(state.summary?.code) ?? ''
+  return view.describeBadge(state.summary).slice(name.length).replace(/^,? /, '')
 }
+
+/** Names each shade by the kinds of state that have it. */
+const listShades = (states: readonly LaneBadge[], kindNames: KindNames): Overview['shades'] =>
+  (['third', 'full'] as const).flatMap(fill => {
+    const names = new Set(
+      states.flatMap(state => (state.fill === fill ? (kindNames.get(state.summary?.code) ?? '') : [])),
+    )
+    return names.size === 0 || names.has('') ? [] : { fill, text: [...names].join(' / ') }
+  })
 
 function listRequests({ mission, facts }: OverviewSource): Overview['requests'] {
   const waitingSinceMs = new Map<RequestId, SimMs>()
@@ -139,6 +159,13 @@ export function buildOverview(source: OverviewSource): Overview {
   const faults = createFaultTracker(nodes)
   for (const fact of facts) faults.add(fact)
   const mistakes = source.mistakes.toSorted((a, b) => a.atMs - b.atMs)
+  const intercepted = facts.flatMap(fact =>
+    (fact.kind === 'lost' && fact.reason === 'adversary') || (fact.kind === 'held' && fact.why === 'adversary')
+      ? fact
+      : [],
+  )
+  const states = (lanes ?? []).flat().flatMap(({ state }) => state ?? [])
+  const kindNames = nameKinds(mission, states)
   return {
     endMs,
     faults: listFaults(faults.all, nodes).map(({ id, label, fault }) => ({
@@ -155,12 +182,13 @@ export function buildOverview(source: OverviewSource): Overview {
         fromMs: segment.fromMs,
         toMs: segment.toMs,
         text: describeState(mission, segment),
-        shortText: segment.state?.label ?? '',
+        shortText: shortenState(mission, segment, kindNames),
         fill: segment.state?.fill ?? 'down',
       })),
       mistakes: mistakes.filter(({ node }) => node === nodes[seat]),
+      interceptedMs: intercepted.flatMap(({ from, atMs }) => (from === nodes[seat] ? atMs : [])),
     })),
-    shades: listShades(source),
+    shades: listShades(states, kindNames),
     violations: source.violations.map(violation => ({
       id: factId(violation),
       atMs: violation.atMs,

@@ -7,6 +7,7 @@ import { describeFault } from '#shared/describe/faults.ts'
 import { incidentTitle } from '#shared/describe/incident.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { withOwnNode } from '#shared/describe/own-node.ts'
+import type { Segment } from '#shared/review/lanes.ts'
 import type { MarkedOption } from '#shared/review/moments/marked-options.ts'
 import type { DecisionMoment, NodeScreen } from '#shared/review/moments/moments.ts'
 import { drawScreen } from '#shared/review/moments/pictures.ts'
@@ -32,6 +33,8 @@ export interface ShownMoment {
   headline: string
   /** A line below the headline. */
   detail?: string
+  /** Says who was behind a change of state. It could identify a cluster, so a projector omits it. */
+  author?: string
   /** Null for an earlier round, and in the overview. */
   screen: NodeScreen | null
   /** Null unless the chosen row is a decision. */
@@ -122,6 +125,14 @@ function atIncident(source: Source, outline: IncidentOutline, instant: () => Sho
   return { ...instant(), headline: titleOf(source, outline), incident, subject: outline.subject }
 }
 
+/** Says whether a bot played a node when its state changed, or its student chose the change, if the reader may know. */
+function describeAuthor({ lists }: Source, { node, fromMs, firstFact }: Segment): string {
+  const player = lists.playerAt(node, fromMs)
+  if (player === 'bot') return all.change.bot
+  const isPress = firstFact?.kind === 'acted' && firstFact.rule === null && firstFact.isAutomatic !== true
+  return isPress && typeof player === 'object' && player.isDisclosed ? all.change.pressed : ''
+}
+
 /** Describes the end of a request with its start, or a violation with the mistake to which it was traced. */
 function describeMarkedFact(source: Source, fact: Fact): Pick<ShownMoment, 'headline' | 'detail'> {
   const { mission, evaluation } = source.round
@@ -179,7 +190,12 @@ export function momentAt(
         state: describeState(mission, row.segment),
       }
       const detail = describeChange(source.round, row.segment)
-      return { ...instant(), headline: texts.state[row.leadership ?? 'other'](values), detail }
+      return {
+        ...instant(),
+        headline: texts.state[row.leadership ?? 'other'](values),
+        detail,
+        author: describeAuthor(source, row.segment),
+      }
     }
     case 'fact':
       return { ...instant(), ...describeMarkedFact(source, row.fact) }

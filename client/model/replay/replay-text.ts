@@ -4,6 +4,7 @@ import type { FaultEffectText } from '#shared/describe/fault-effects.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Segment } from '#shared/review/lanes.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/replay'
 import type { ListedFault } from '../cluster/listed-faults.ts'
@@ -33,13 +34,26 @@ export function describeListedFault(
   return describeFaultEffect(counts, { exposed: exposedCount, actsOnNodes: fault.nodes.length > 0 })
 }
 
-/** Says what a node had just received or done when a segment of its lane began. It claims no cause. */
-export function describeChange({ mission, evaluation }: ReplayRound, { node, firstFact: fact }: Segment): string {
+/**
+ * Says what a node had just received or done when a segment of its lane began. After an action it adds the message that
+ * it answered, or else the last one that had arrived. It claims no cause.
+ */
+export function describeChange(
+  { mission, evaluation, replayed }: ReplayRound,
+  { node, firstFact: fact }: Segment,
+): string {
   if (fact === null) return texts.change.start
   const event = describeFact(fact, mission)
-  const arrival = evaluation?.trace.messageOf(fact)?.endings.findLast(end => end.node === node && end.n < fact.n)
-  if (fact.kind !== 'acted' || arrival === undefined) return texts.change.event({ event })
-  return texts.change.answered({ event, atMs: arrival.atMs, arrival: describeFact(arrival, mission) })
+  if (fact.kind !== 'acted') return texts.change.event({ event })
+  const isArrival = (other: Fact): boolean => other.kind === 'delivered' && other.node === node && other.n < fact.n
+  const answered = evaluation?.trace.messageOf(fact)?.endings.findLast(isArrival)
+  const arrival = answered ?? replayed.facts.findLast(isArrival)
+  if (arrival === undefined) return texts.change.event({ event })
+  return texts.change[answered ? 'answered' : 'last']({
+    event,
+    atMs: arrival.atMs,
+    arrival: describeFact(arrival, mission),
+  })
 }
 
 /** Describes, for the top bar, whether the replay matches the recorded digest. */

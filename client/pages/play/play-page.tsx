@@ -163,7 +163,8 @@ function useLatecomerNotice({ link, student }: StudentSession, isPlaying: boolea
     if (!(isBriefing || isPlaying) || getHistoryState().isBriefed || isTrialPage()) return
     updateHistoryState({ isBriefed: true })
     const { hasPresses, missionId } = student.round
-    if (isPlaying && !hasPresses && !loadProgress().coached.includes(missionId)) student.notify(texts.joinedLate, 'info')
+    if (isPlaying && !hasPresses && !loadProgress().coached.includes(missionId))
+      student.notify(texts.joinedLate, 'info')
   }, [isBriefing, isPlaying])
 }
 

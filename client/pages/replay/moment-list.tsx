@@ -15,6 +15,7 @@ import type { ListedStint, RecordingInfo } from '#shared/wire/recording-info.ts'
 import { texts as all } from '#text/replay'
 import { texts as scoreTexts } from '#text/student-score'
 import { LinkButton, SegmentedControl } from '../../components/controls.tsx'
+import { useSize } from '../../components/hooks/use-size.ts'
 import { Icon } from '../../components/icon.tsx'
 import { ViolationGlyph } from '../../components/stage/glyphs.tsx'
 import { isListedFault } from '../../model/cluster/listed-faults.ts'
@@ -221,6 +222,8 @@ interface RowsProps {
 function Rows({ navigator, onChosen, children }: RowsProps) {
   const { rows, position } = navigator
   const list = useRef<HTMLDivElement>(null)
+  // The lanes take their room only after the first layout.
+  const { height } = useSize(list)
   const chosen = rows.find(({ id }) => id === position.row?.id)
   const upcoming = chosen === undefined ? rows.find(({ atMs }) => atMs > position.atMs) : undefined
   const tabStop = chosen ?? upcoming ?? rows.at(-1)
@@ -229,7 +232,7 @@ function Rows({ navigator, onChosen, children }: RowsProps) {
     if (list.current === null || !item) return
     scrollIntoList(list.current, item)
     if (list.current.contains(document.activeElement)) item.focus({ preventScroll: true })
-  }, [tabStop, position.listsCluster])
+  }, [tabStop, position.listsCluster, height])
   const onKeyDown = (event: KeyboardEvent): void => {
     const key = readKey(event)
     if (key !== 'ArrowDown' && key !== 'ArrowUp') return

@@ -251,7 +251,12 @@ export function RoundPage(props: OpenedRound) {
         <div class="replay-headline">
           <h2 aria-live={navigator.clock.playing.value ? 'off' : 'polite'} aria-atomic="true">
             <time class="mono">{formatClock(atMs, 'm:ss')}</time> {story.story?.title ?? moment.headline}
-            {detail && <small> {detail}</small>}
+            {detail && (
+              <small>
+                {' '}
+                {moment.author} {detail}
+              </small>
+            )}
           </h2>
           {isOverview && viewSwitch}
           {listsCluster && showCluster !== null && step === null && (

@@ -41,11 +41,13 @@ const SAMPLE_OVERVIEW: Overview = {
       node: 'A',
       states: sampleStates([120_000, 'full', 'T1 leader'], [220_000, 'down', 'down'], [300_000, 'empty', 'T2']),
       mistakes: [],
+      interceptedMs: [90_000, 96_000, 102_000],
     },
     {
       node: 'B',
       states: sampleStates([140_000, 'empty', 'T1 follower'], [190_000, 'third', 'T2'], [300_000, 'full', 'T2 leader']),
       mistakes: [{ id: '', atMs: 110_000, text: 'Voted twice' }],
+      interceptedMs: [],
     },
   ],
   shades: [

@@ -37,7 +37,7 @@ describe.skipIf(isMissing('chromium'))('the overview of a messy round of Raft', 
     const page = await open()
     await page.locator('.replay-row', { hasText: 'D stopped leading' }).click()
     const fromList = await headline(page)
-    expect(fromList).toMatch(/^2:04 Node D stopped leading.*\s+Just before: Node D receives from A a rejection/)
+    expect(fromList).toMatch(/^2:04 Node D stopped leading.*\s.*Just before: Node D receives from A a rejection/)
     await page.getByRole('slider').press('Home')
     await page.locator('.lanes-bar.is-full[data-id^="state-D"] + .lanes-bar').first().click()
     expect(await headline(page)).toBe(fromList)

@@ -30,6 +30,7 @@ describe('layOutLanes', () => {
     lanes: ['A', 'B'].map(node => ({
       node,
       states: [state(0, 1_000), state(1_000, 5_000), state(5_000, 100_000)],
+      interceptedMs: [],
       mistakes: node === 'A' ? [] : [{ id: 'm', atMs: 7_000, text: 'Voted twice' }],
     })),
     shades: [],
@@ -49,7 +50,10 @@ describe('layOutLanes', () => {
 
   test('lets a harmful mistake stand for the harmless ones that it touches', () => {
     const mistakes = [1_000, 1_100].map(atMs => ({ id: String(atMs), atMs, text: '', isHarmful: atMs > 1_000 }))
-    const layout = layOutLanes({ ...overview, lanes: [{ node: 'A', states: [], mistakes }] }, { width: 900 })
+    const layout = layOutLanes(
+      { ...overview, lanes: [{ node: 'A', states: [], mistakes, interceptedMs: [] }] },
+      { width: 900 },
+    )
     expect(layout.marks[0]).toMatchObject({ kind: 'harm', id: '1100', count: 2 })
   })
 

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { buildOverview } from '#client/model/lanes/overview.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -45,9 +45,23 @@ test('a crashed node is down until it restarts', () => {
   expect(states.filter(({ fill }) => fill === 'down')).toMatchObject([{ fromMs: 1_000, toMs: 5_000, text: 'down' }])
 })
 
-test('the legend names a shade by what its states have in common', () => {
-  const { shades } = open(replay(playWitnessedRound(missions['heartbeat']!, 'class', 3).recording))
-  expect(shades).toEqual([{ fill: 'third', text: 'suspects' }])
+describe('a messy round of Failure detection', () => {
+  let overview: ReturnType<typeof open>
+  beforeAll(() => void (overview = open(replay(playWitnessedRound(missions['heartbeat']!, 'class', 3).recording))))
+
+  test('has a legend that names a shade by what its states have in common', () => {
+    expect(overview.shades).toEqual([{ fill: 'third', text: 'suspects' }])
+  })
+
+  test('shortens a state to the rest', () => {
+    expect(overview.lanes[0]!.states[1]).toMatchObject({ text: 'suspects C', shortText: 'C' })
+  })
+
+  test("marks the adversary's work, which no band shows, on the sender's lane", () => {
+    const taken = overview.round.replayed.facts.find(fact => fact.kind === 'lost' && fact.reason === 'adversary')
+    const marked = overview.lanes.filter(({ interceptedMs }) => interceptedMs.includes(taken!.atMs))
+    expect(marked).toMatchObject([{ node: taken?.kind === 'lost' && taken.from }])
+  })
 })
 
 test('an earlier round has its faults, but neither lanes nor a share served', () => {

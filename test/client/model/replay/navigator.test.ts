@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { segmentId } from '#client/model/lanes/overview.ts'
 import { parseReplayFragment, replayFragment } from '#client/model/replay/address.ts'
 import { momentAt } from '#client/model/replay/moment.ts'
 import { ReplayNavigator } from '#client/model/replay/navigator.ts'
@@ -141,6 +142,15 @@ describe('changes of leader', () => {
   test("are in their node's list too", () => {
     const [first] = changes
     expect(open(`#node=${first!.segment.node}`, null, raft).navigator.rows.map(({ id }) => id)).toContain(first!.id)
+  })
+
+  test('and other changes say that a student chose them, but not to a classmate', () => {
+    const pressed = raft.lanes!.flat().find(({ firstFact }) => firstFact?.kind === 'acted' && firstFact.rule === null)!
+    const authorFor = (info: RecordingInfo | null) => {
+      const source = open(`#decision=${segmentId(pressed)}`, info, raft).navigator
+      return momentAt(source, source.position).author
+    }
+    expect([null, infoOf('student', [])].map(authorFor)).toEqual(['Its student chose this.', ''])
   })
 
   test('say what the node had just received', () => {
