@@ -6,10 +6,9 @@ import { formatClusterResult, formatServedCounts } from '#shared/describe/result
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import { requestCountOf } from '#shared/sim/model/availability.ts'
-import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { verdictOf } from '#shared/sim/model/results.ts'
-import type { RoundResult } from '#shared/sim/model/results.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts as debriefText } from '#text/student-debrief'
 import { Lanes } from '../../components/lanes/lanes.tsx'
@@ -29,18 +28,25 @@ interface ClusterSummaryProps {
   names: PlayerNames
 }
 
+/** Says in plain words what went wrong. It names neither a node nor a rule. */
+const symptomOf = ({ view }: Mission, violation: FactOf<'violated'> | undefined): string | undefined =>
+  violation && view.symptoms[violation.invariant]
+
 function buildOwnOverview({ mission, debrief, round }: ClusterSummaryProps): Overview {
   const { node, lanes, reviews, safetyViolations: violations } = debrief
   const mistakes = reviews
     .filter(({ kind }) => kind === 'mistake')
-    .map(({ id, atMs }) => ({ id, atMs, node, text: texts.mistake }))
+    .map(({ id, atMs, isHarmful }) => ({ id, atMs, node, isHarmful, text: texts.mistake }))
   const overview = buildOverview({ ...round, mission, lanes, mistakes, violations })
   // An invariant's name can be the very rule that the second try asks for.
-  return { ...overview, violations: overview.violations.map(mark => ({ ...mark, text: texts.violation })) }
+  const textOf = (index: number): string => symptomOf(mission, violations[index]) ?? texts.violation
+  return { ...overview, violations: overview.violations.map((mark, index) => ({ ...mark, text: textOf(index) })) }
 }
 
 /** Shows the verdict and the share served, and what each rests on. */
-function Verdict({ mission, result }: { mission: Mission; result: RoundResult }) {
+function Verdict({ mission, debrief: { result, safetyViolations } }: ClusterSummaryProps) {
+  const [first] = safetyViolations
+  const symptom = symptomOf(mission, first)
   const { safety, availability } = result
   const verdict = verdictOf(result)
   const label = mission.play.resultLabels?.served ?? texts.requests
@@ -51,6 +57,7 @@ function Verdict({ mission, result }: { mission: Mission; result: RoundResult })
       </h2>
       <p>
         {verdict === 'violated' ? texts.verdicts.violated({ count: safety.violations }) : texts.verdicts[verdict]}{' '}
+        {first && symptom && <b>{texts.symptom({ atMs: first.atMs, symptom })}</b>}{' '}
         {requestCountOf(availability) > 0 && texts.served({ label, counts: formatServedCounts(availability) })}
       </p>
     </header>
@@ -85,6 +92,7 @@ function OwnNode({ mission, debrief: { node, contributions, complaints }, names 
               </li>
             ))}
           </ul>
+          <p class="debrief-note">{texts.complaintsNote}</p>
         </details>
       )}
     </div>
@@ -94,7 +102,7 @@ function OwnNode({ mission, debrief: { node, contributions, complaints }, names 
 /** Shows the cluster's round from the point of view of one student. */
 export function ClusterSummary(props: ClusterSummaryProps) {
   const { mission, debrief, round, names } = props
-  const { node, result, periods } = debrief
+  const { node, periods } = debrief
   const overview = useMemo(() => buildOwnOverview(props), [mission, debrief])
   const notes = [
     ...periods.filter(({ fromMs, toMs }) => toMs - fromMs < round.endMs).map(own => texts.period({ node, ...own })),
@@ -102,7 +110,7 @@ export function ClusterSummary(props: ClusterSummaryProps) {
   ]
   return (
     <section class="debrief-cluster">
-      <Verdict mission={mission} result={result} />
+      <Verdict {...props} />
       <OwnNode {...props} />
       <div data-unspoken>
         <Lanes overview={overview} names={{ ...names, [node]: texts.you }} ownNode={node} />

@@ -57,7 +57,7 @@ export function ComplaintList({ game, seat, names }: { game: StudentSession; sea
       <ul class="last-answers">
         {complaints.recent.map(({ complaint, atMs }, index) => (
           <li key={complaints.count - index}>
-            <time class="mono">{formatClock(atMs, 'm:ss')}</time>
+            <time>{texts.ago({ ms: seat.self.clockMs - atMs })}</time>
             <q>{withPlayerNames(names, seat.self.id, () => seat.mission.view.describeComplaint(complaint))}</q>
           </li>
         ))}

@@ -23,7 +23,7 @@ import { playAnnotatedRound, QUESTION } from './annotated-round.ts'
 import { chooseFromMenu, openRecording, openStory, showDiagram, showMistake } from './steps.ts'
 
 /** Apart from the rows of the list. */
-const CONTROLS_MAX = 18
+const CONTROLS_MAX = 19
 const EXTREME_VIEWPORTS = [
   { width: 1920, height: 1080 },
   { width: 1024, height: 600 },

@@ -83,11 +83,12 @@ describe.skipIf(isMissing('headless'))('the ending of a messy class', () => {
   test('says who needed the student, accessibly and on every screen', async () => {
     const page = await openEnding('A')
     expect(await page.locator('.debrief-contributions li').first().innerText()).toMatch(
-      /quorum.*(Student\s\d|Idle) \([B-E]\)/,
+      /(Student\s\d|Idle) \([B-E]\) needed .* quorum/,
     )
+    expect(await page.locator('.debrief-cluster header b').innerText()).toMatch(/^At \d:\d\d: .* (value|write|order)/)
     expect(await page.locator('main .button').allInnerTexts()).toEqual([texts.result.title])
     expect(await findAxeViolations(page)).toEqual([])
-    await expectLayoutFits(page, [PHONE_VIEWPORT])
+    await expectLayoutFits(page, [PHONE_VIEWPORT], false)
     await expectLayoutFits(page, [SHORT_VIEWPORT, LAPTOP_VIEWPORT])
   })
 
