@@ -25,7 +25,7 @@ const RIGHT_MARGIN = 18
 const GUTTER_SHARE_MAX = 0.28
 /** The least width of a fault's band, with the gap to the next. */
 const BAND_WIDTH_MIN = 8
-/** One lane alone gets half as many. */
+/** One lane alone gets one row. */
 const FAULT_ROWS_MAX = 4
 const TICK_SPACING_MIN = 56
 const TICK_INTERVALS_MS = [1_000, 5_000, 10_000, 30_000, 60_000, 120_000, 300_000, 600_000, 1_800_000]
@@ -227,7 +227,7 @@ export function layOutLanes(overview: Overview, { width, onlyNode, names = {} }:
   const addHeading = (text: string, height: number): void =>
     void (isWhole && layout.headings.push({ y: top + height / 2, text }))
 
-  const bands = placeBands(faults, endMs / trackWidth, isWhole ? FAULT_ROWS_MAX : FAULT_ROWS_MAX / 2)
+  const bands = placeBands(faults, endMs / trackWidth, isWhole ? FAULT_ROWS_MAX : 1)
   for (const [index, { band, row, toMs, others }] of bands.entries()) {
     const box = boxOf({ ...band, toMs }, top + row * (MARK_HEIGHT + ROW_GAP), MARK_HEIGHT, BAND_WIDTH_MIN / 2)
     const all = [band, ...others].map(fault => fault.text)

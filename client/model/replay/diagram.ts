@@ -24,7 +24,7 @@ import type { IncidentContext } from '#shared/sim/model/incident.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { Lane, LaneMark, LaneState, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import type { SequenceLabels } from '#shared/sim/model/view/story.ts'
-import { partitionPoint } from '#shared/util/collections.ts'
+import { getOrInsert, partitionPoint } from '#shared/util/collections.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { texts } from '#text/story'
 import { COMPACT_WIDTH_MAX, fitsIn } from '../sequence/layout.ts'
@@ -148,6 +148,8 @@ export class ReplayDiagrams {
   readonly #trace: RoundTrace
   /** Null for an earlier round, which has no node's state. */
   readonly #seeker: ReplaySeeker | null
+  /** By node and width. */
+  readonly #intervals = new Map<string, Interval[]>()
 
   constructor(round: DiagramRound) {
     this.#round = round
@@ -192,6 +194,10 @@ export class ReplayDiagrams {
   /** Divides a node's round into intervals, whose events fit a pane. Events of one instant stay together. */
   divide(node: NodeId, size: PaneSize): Interval[] {
     const width = Math.min(size.width, COMPACT_WIDTH_MAX)
+    return getOrInsert(this.#intervals, `${node} ${width}`, () => this.#divide(node, width))
+  }
+
+  #divide(node: NodeId, width: number): Interval[] {
     const { endMs } = this.#round
     let current = { node, fromMs: 0, toMs: endMs, events: [] as Fact[], earlier: [] as Fact[] }
     const intervals = [current]

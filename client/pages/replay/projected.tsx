@@ -73,7 +73,7 @@ export function ProjectorLayout({ navigator, moment, story, isBlank, tools, chil
           <StoryView state={story} step={step} ownNode={null} />
         )}
         {step === null && showsCluster && (
-          <RoundLanes navigator={navigator} isProjected isFollower={children === undefined} />
+          <RoundLanes navigator={navigator} isProjected isStill={children === undefined} />
         )}
         {children}
       </div>

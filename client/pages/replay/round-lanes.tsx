@@ -1,5 +1,7 @@
 // The lanes of a replay, which are also its scrubber: those of the whole cluster, or of the node that the panes show.
 
+import { useRef } from 'preact/hooks'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
 import { Lanes } from '../../components/lanes/lanes.tsx'
 import { Scrubber } from '../../components/lanes/scrubber.tsx'
@@ -29,15 +31,16 @@ export const overviewOf = (navigator: ReplayNavigator, isForRoom: boolean): Over
 
 interface RoundLanesProps {
   navigator: ReplayNavigator
+  /** Limits the lanes to this node's. */
+  node?: NodeId
   isProjected?: boolean
-  /** Set if another tab moves the cursor. */
-  isFollower?: boolean
+  /** Set if they take no input, for example because another tab moves the cursor. */
+  isStill?: boolean
   showsText?: boolean
 }
 
-export function RoundLanes({ navigator, isProjected = false, isFollower = false, showsText }: RoundLanesProps) {
-  const { atMs, node, row, step } = navigator.position
-  const showsCluster = navigator.position.showsCluster && step === null
+export function RoundLanes({ navigator, node, isProjected = false, isStill = false, showsText }: RoundLanesProps) {
+  const { atMs, row } = navigator.position
   const overview = overviewOf(navigator, isProjected)
   const controls: ScrubberControls = {
     onSeek: ms => navigator.seek(ms),
@@ -47,7 +50,7 @@ export function RoundLanes({ navigator, isProjected = false, isFollower = false,
   return (
     <Lanes
       overview={overview}
-      onlyNode={showsCluster ? undefined : node}
+      onlyNode={node}
       ownNode={isProjected ? null : navigator.lists.ownNode}
       showsText={showsText}
       renderTrack={(layout, drawing) => (
@@ -55,11 +58,23 @@ export function RoundLanes({ navigator, isProjected = false, isFollower = false,
           {...{ overview, layout }}
           cursorMs={atMs}
           chosenId={row?.id}
-          controls={isFollower ? undefined : controls}
+          controls={isStill ? undefined : controls}
         >
           {drawing}
         </Scrubber>
       )}
     />
+  )
+}
+
+/** The page's lanes of all nodes. Once shown, they stay laid out behind a mistake, so that the way back is quick. */
+export function ClusterLanes({ isShown, ...props }: RoundLanesProps & { isShown: boolean }) {
+  const wasShown = useRef(false)
+  wasShown.current ||= isShown
+  if (!wasShown.current) return null
+  return (
+    <div class="replay-lanes" inert={!isShown}>
+      <RoundLanes {...props} isStill={!isShown} />
+    </div>
   )
 }

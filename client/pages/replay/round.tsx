@@ -26,7 +26,7 @@ import { MomentList, NodeTabs } from './moment-list.tsx'
 import { MomentView } from './moment-view.tsx'
 import { PlayButtons, StepButtons, stepsOf } from './playback.tsx'
 import { isAnswerCovered, ProjectorLayout, useMoment } from './projected.tsx'
-import { RoundLanes } from './round-lanes.tsx'
+import { ClusterLanes, RoundLanes } from './round-lanes.tsx'
 import { StoryView, useStory } from './story.tsx'
 import { openList, ReplayTopBar } from './top-bar.tsx'
 import type { OpenedRound } from './top-bar.tsx'
@@ -284,11 +284,11 @@ export function RoundPage(props: OpenedRound) {
             <StoryView state={story} step={step} ownNode={ownNode} showsText={showsText} />
           )}
         </ErrorBoundary>
-        {isOverview && <RoundLanes navigator={navigator} showsText={showsText} />}
+        <ClusterLanes navigator={navigator} isShown={isOverview} showsText={showsText} />
       </main>
       <footer class="replay-footer">
         <PlayButtons navigator={navigator} />
-        {!isOverview && <RoundLanes navigator={navigator} />}
+        {!isOverview && <RoundLanes navigator={navigator} node={node} />}
         <StepButtons {...steps} />
       </footer>
     </div>

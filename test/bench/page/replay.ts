@@ -47,7 +47,7 @@ async function timeRows({ isBackward, countMax }: { isBackward: boolean; countMa
 /** Runs in the page, while the mouse is pressed on the lanes. Like `timeRows`, for each move of the pointer. */
 async function timeMoves({ isBackward, count }: { isBackward: boolean; count: number }): Promise<number[]> {
   const painted = () => new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve)))
-  const track = document.querySelector('.lanes-track')!
+  const track = document.querySelector('.lanes-track.is-interactive')!
   const readCursor = () => track.querySelector('[role="slider"]')!.getAttribute('aria-valuenow')
   const { left, width } = track.getBoundingClientRect()
   // The names of the lanes take up the start of the track.
@@ -69,7 +69,7 @@ async function timeMoves({ isBackward, count }: { isBackward: boolean; count: nu
 }
 
 async function timeDrag(page: Page, isBackward: boolean): Promise<number[]> {
-  await page.locator('.lanes-track').hover({ position: { x: 2, y: 2 } })
+  await page.locator('.lanes-track.is-interactive').hover({ position: { x: 2, y: 2 } })
   await page.mouse.down()
   const timesMs = await page.evaluate(timeMoves, { isBackward, count: DRAG_MOVES })
   await page.mouse.up()

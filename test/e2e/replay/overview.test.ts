@@ -15,7 +15,7 @@ import { chooseFromMenu, openRecording } from './steps.ts'
 
 const headline = (page: Page) => page.locator('.replay-headline h2').innerText()
 const cursorSeconds = async (page: Page) => Number(await page.getByRole('slider').getAttribute('aria-valuenow'))
-const laneCount = (page: Page) => page.locator('.lanes-node').count()
+const laneCount = (page: Page) => page.locator('.is-interactive .lanes-node').count()
 
 describe.skipIf(isMissing('chromium'))('the overview of a messy round of Raft', () => {
   const app = setUpApp('replay-overview')

@@ -39,7 +39,7 @@ export async function showDiagram(page: Page): Promise<void> {
 
 /** Moves the cursor off any decision, and waits for the stage. */
 export async function showStage(page: Page): Promise<void> {
-  await page.locator('.lanes-cursor').press('ArrowRight')
+  await page.locator('.lanes-cursor[role="slider"]').press('ArrowRight')
   await page.locator('.replay-stage:not([data-hidden]) .stage[aria-busy="false"] canvas').waitFor()
 }
 
