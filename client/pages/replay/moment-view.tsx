@@ -182,8 +182,13 @@ export function TruthPane(props: MomentViewProps) {
 export function MomentView(props: MomentViewProps) {
   const { row, node, showsDiagram, showsCluster } = props.navigator.position
   const resetKey = [row?.id, node, showsDiagram].join()
+  const isTall = props.isCovered !== true && (showsDiagram || props.moment.decision === null)
   return (
-    <div class={showsCluster ? 'replay-panes replay-overview' : 'replay-panes'} data-moment={row?.id}>
+    <div
+      class={showsCluster ? 'replay-panes replay-overview' : 'replay-panes'}
+      data-moment={row?.id}
+      data-tall={isTall || undefined}
+    >
       <ErrorBoundary resetKey={resetKey}>{!showsCluster && <SeenPane {...props} />}</ErrorBoundary>
       <ErrorBoundary resetKey={resetKey}>
         <TruthPane {...props} />

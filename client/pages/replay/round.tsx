@@ -231,7 +231,7 @@ export function RoundPage(props: OpenedRound) {
   const isAtStart = showsCluster && row === null && atMs === 0
   const detail = step === null ? (isAtStart ? texts.headline.hint : moment.detail) : undefined
   return (
-    <div class="replay">
+    <div class="replay" data-overview={isOverview || undefined}>
       <ReplayTopBar
         {...props}
         navigator={navigator}
