@@ -63,7 +63,7 @@ export interface Overview {
   faults: readonly FaultSpan[]
   /** Empty for an earlier round, like `requests`. */
   lanes: readonly Lane[]
-  /** What each darker or lighter shade stands for in this round, so that a state without room for its label is known. */
+  /** What each shade stands for in this round, for the states that have no room for their labels. */
   shades: readonly { fill: Shade; text: string }[]
   violations: readonly Mark[]
   /** The requests of the share served, each at its end, its complaint, or the time at which it became overdue. */

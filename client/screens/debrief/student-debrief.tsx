@@ -1,7 +1,8 @@
-// The screens after a round, in a class, in solo practice and in homework. First comes the cluster's round, and then the
-// review of one of the student's decisions. A mistake can be tried again before its answer is shown, and a strip selects
-// any other answer. The secret roles, the question of a start position and the mission's illustrations follow, if there
-// are any, and then the closing card. No key of the round is a shortcut, because a student may still be pressing it.
+// The screens after a round, in a class, in solo practice and in homework. First comes the cluster's round, and then
+// the review of one of the student's decisions. A mistake can be tried again before its answer is shown, and a strip
+// selects any other answer. The secret roles, the question of a start position and the mission's illustrations follow,
+// if there are any, and then the closing card. No key of the round is a shortcut, because a student may still be
+// pressing it.
 
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'

@@ -85,8 +85,8 @@ test.each(Object.keys(missions))('the badges of %s stay short, in the largest cl
 describe('the lanes', () => {
   test.each<[id: string, rules: string, patterns: RegExp[]]>([
     ['replicated-log', 'good', [/^T\d leader$/, /^T\d candidate$/, /^T\d follower$/]],
-    ['lease', 'good', [/^#\d+ holder$/, /^#\d+ granted to [A-E]$/, /^#\d+ rejected$/]],
-    ['quorum-store', 'good', [/^v\d+ writing x\s=\s\d+$/, /^v\d+ x\s=\s\d+$/]],
+    ['lease', 'good', [/^#\d+ has token$/, /^#\d+ granted to [A-E]$/, /^#\d+ rejected$/]],
+    ['quorum-store', 'good', [/^v\d+[a-e] writing x\s=\s\d+$/, /^v\d+[a-e] x\s=\s\d+$/]],
     ['exactly-once', 'good', [/^×2 same key$/, /^duplicate$/]],
     ['exactly-once', 'new-key', [/^×2 new key$/]],
     ['truetime', 'good', [/^@\d+ commit wait$/, /^time master$/]],
@@ -107,10 +107,9 @@ describe('the lanes', () => {
     expect(stalledLanes.filter(sample => !isNearStall(sample)).map(({ atMs }) => atMs)).toEqual([])
   })
 
-  test('of Byzantine faults name the same commander as the badges, once the order has arrived', () => {
+  test('of Byzantine faults have no leader, because nobody elects a commander', () => {
     const { samples } = sampleBadges('byzantine', { chaos: 'none' })
-    const late = samples.filter(({ atMs }) => atMs % 40_000 === 30_000)
-    expect(late.map(({ lane }) => lane.isLeader)).toEqual(late.map(({ badge }) => badge.isLeader))
-    expect(late.filter(({ lane }) => lane.isLeader)).toHaveLength(4)
+    expect(samples.some(({ badge }) => badge.isLeader)).toBe(true)
+    expect(samples.filter(({ lane }) => lane.isLeader)).toEqual([])
   })
 })

@@ -107,9 +107,9 @@ export type Handle = {
     /** Sets these entries of `BoardContext.explored`. `isPressed` is the state of a handle that is on or off. */
     | { kind: 'explore'; values: { readonly [name: string]: number }; isPressed?: boolean }
     /**
-     * A horizontal slider. While it moves, `BoardContext.explored[name]` holds its value, and the mission draws the mark
-     * at the matching place. With `sets`, releasing the slider performs that action with the value in that field, and the
-     * entry of `explored` is then removed.
+     * A horizontal slider. While it moves, `BoardContext.explored[name]` holds its value, and the mission draws the
+     * mark at the matching place. With `sets`, releasing the slider performs that action with the value in that field,
+     * and the entry of `explored` is then removed.
      */
     | {
         kind: 'slide'
