@@ -182,7 +182,8 @@ function layOutTicks(endMs: SimMs, { x, width }: Pick<Box, 'x' | 'width'>): Lane
 function layOutLegend(items: readonly LegendItem[], left: number, top: number, width: number): LanesLayout['legend'] {
   let x = left
   let y = top + LEGEND_LINE_HEIGHT / 2
-  return items.map(({ kind, text }) => {
+  return items.map(({ kind, text: fullText }) => {
+    const text = truncate(fullText, width - left - LEGEND_GLYPH_WIDTH)
     const itemWidth = LEGEND_GLYPH_WIDTH + textWidth(text, FONT)
     if (x > left && x + itemWidth > width) [x, y] = [left, y + LEGEND_LINE_HEIGHT]
     const item = { kind, x, y, text }
