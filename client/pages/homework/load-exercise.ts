@@ -128,6 +128,7 @@ async function loadFiles(exercise: Exercise, details: Omit<LoadedExercise, 'task
     await Promise.all([
       import('../../phaser/board/mount-board.ts'),
       import('../../screens/coach/coach.tsx'),
+      import('../../screens/debrief/mistake-diagram.tsx'),
       mission.play.counterfactual?.load(),
     ])
     return { ok: true, value: { ...details, task: { exercise, mission } } }

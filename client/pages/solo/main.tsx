@@ -28,7 +28,11 @@ void loadMission(params.get('mission') ?? '').then(mission => {
   )
   // Preload everything a round needs during the briefing, so that the page then works offline.
   void preload(() =>
-    Promise.all([import('../../phaser/board/mount-board.ts'), import('../../screens/coach/coach.tsx')]),
+    Promise.all([
+      import('../../phaser/board/mount-board.ts'),
+      import('../../screens/coach/coach.tsx'),
+      import('../../screens/debrief/mistake-diagram.tsx'),
+    ]),
   )
   void preload(() => Promise.all([...document.fonts].map(font => font.load())))
 })

@@ -72,7 +72,7 @@ export interface StudentDebriefProps {
 
 type Step = 'cluster' | 'review' | 'position' | 'illustration' | 'closing'
 
-/** Loads the diagram's code once it is needed. Until it arrives, which offline is never, a review shows its picture. */
+/** Loads the diagram's code once it is needed. Until it arrives, a review shows its picture. */
 function useMistakeDiagram(isNeeded: boolean): typeof MistakeDiagram | undefined {
   const [module, setModule] = useState<{ MistakeDiagram: typeof MistakeDiagram }>()
   useEffect(() => {

@@ -121,8 +121,8 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
     await expectOk(instructor.command({ kind: 'brief' }))
     await view.getByRole('button', { name: frameText.home }).click()
     expect(await readSummary(view.locator('.past-incident')), 'the class home').toEqual(account)
-    for (const row of ['.past-round', '.past-vote'])
-      expect(await view.locator(`${row} a`).first().getAttribute('href')).toBe(link)
+    const hrefs = ['.past-round', '.past-vote'].map(row => view.locator(`${row} a`).first().getAttribute('href'))
+    expect(await Promise.all(hrefs)).toEqual([link.split('#')[0], link])
 
     await view.goto(`${app.served.url}${link}`)
     expect(await readStory(await openStory(view)), 'the replay').toEqual(account)

@@ -14,7 +14,6 @@ import { TestClock } from '../../server/harness/clock.ts'
 import { joinMessyClass } from '../../server/harness/messy-class.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, setUpApp } from '../browser.ts'
-import { showMistake } from '../replay/steps.ts'
 
 const SEEN = '.projector-moment [data-side="saw"] .board-picture'
 const TRUTH = '.projector-moment [data-side="truth"]'
@@ -56,7 +55,9 @@ describe('a moment of a past round as a question', () => {
     const projector = await openTab(`/projector#${opened.code}.${opened.secret}`)
     const replay = await openTab(`/replay/${recordingId}`)
     const student = await app.visit(`/play?code=${opened.code}#name=${studentName}`)
-    await showMistake(replay)
+    await replay.locator('.replay-row').first().click()
+    await replay.getByRole('radio', { name: 'A', exact: true }).click()
+    await replay.locator('.moment-options').waitFor()
     return { view, projector, replay, student }
   }
 

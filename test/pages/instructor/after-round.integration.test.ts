@@ -65,7 +65,8 @@ describe('the instructor view after a round', () => {
     await view.user.click(await view.find('.cluster-row', /^Plover.*Not safe: \d+ violation/))
     await view.user.click(await view.find('a[href*="/replay/"]', betweenText.openReplay))
     const replay = view.profile.tabs[1]!
-    await replay.user.click(await replay.find('.replay-row[data-tone="harm"]'))
+    const row = await replay.find('.replay-row[data-tone="harm"]')
+    await replay.user.click(row)
     await replay.find('.replay-account [data-part="harm"]', VIOLATION)
   })
 
