@@ -291,7 +291,7 @@ async function tourReplay({ url, instructor, view: page, capture }: ClassTour): 
   await showStage(page)
   await capture('replay-stage', page, true, SMALL_LAPTOPS)
   await page.getByRole('radio', { name: replayTextIn('es').list.cluster }).click()
-  await capture('replay-overview', page, true, screens)
+  await capture('replay-overview', page, true, [...PAGE_SCREENS, SHORT_VIEWPORT])
 }
 
 /** Tours the dialogs that need a particular history, and the pages that no other part visits. */

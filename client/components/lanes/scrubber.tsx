@@ -131,7 +131,7 @@ export function Scrubber({ overview, layout, cursorMs, chosenId, controls, child
         onKeyDown={onKeyDown}
         onBlur={() => setEnteredNode(null)}
       />
-      {lanes.length > 0 && (
+      {lanes.length > 1 && (
         <span class="lanes-hint" aria-hidden="true">
           {texts.keys}
         </span>

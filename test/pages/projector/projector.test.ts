@@ -9,6 +9,7 @@ import { texts as debriefText } from '#text/student-debrief'
 import { startRound } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass, openPausedRound } from '../instructor/steps.ts'
+import { openReview } from '../student/steps.ts'
 
 describe('the projector view', () => {
   const site = setUpSite()
@@ -92,6 +93,7 @@ describe('the projector view', () => {
       const stars = resultText.stars({ stars: 0 })
       await projector.find('h1', projectorText.chart.tooShortHeadline({ round: 1 }))
       await projector.findByLabelText(new RegExp(`^Heron: ${resultText.verdicts['not-tested']}`))
+      await openReview(student)
       await student.findByRole('list', { name: new RegExp(stars) })
 
       await command({ kind: 'show', slide: { kind: 'result', part: 'cause' } })

@@ -92,7 +92,7 @@ const confirmQuorum: Check<QuorumStoreTypes> = (states, contribution, node) => {
   expect(states.facts.filter(fact => fact.kind === 'violated' && fact.because.includes(replied.n))).toEqual([])
 
   const subject = wasPressed(ack) && !holdersBefore.includes(node) ? 'Your ack completed' : 'Your node was in'
-  return `Node ${peer} needed enough replicas to hold ${key}\u00A0=\u00A0${value}. ${subject} that quorum.`
+  return `Node ${peer} needed enough replicas to hold ${key} = ${value}. ${subject} that quorum.`
 }
 
 const confirmElection: Check<ElectionTypes | ReplicatedLogTypes> = (states, contribution, node) => {
