@@ -26,7 +26,7 @@ export async function showMistake(page: Page): Promise<Page> {
 
 /** Opens the story of the current moment, in any language. */
 export async function openStory(page: Page): Promise<Page> {
-  await page.locator('.replay-headline > button').click()
+  await page.locator('.replay-headline > button').last().click()
   await page.locator('.story-step .seq-drawing').waitFor()
   return page
 }
