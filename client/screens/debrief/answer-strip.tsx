@@ -10,7 +10,7 @@ const LARGE_TILES_MAX = 32
 const ICONS = { right: 'check', wrong: 'cross', delay: 'clock', assumption: 'flag' } as const
 
 /** Returns the mark of a review's tile. Only a press can be right or wrong. */
-function markOf({ kind, source, isHarmful }: Review): keyof typeof ICONS | 'harmful' {
+export function markOf({ kind, source, isHarmful }: Review): keyof typeof ICONS | 'harmful' {
   if (source === null) return 'assumption'
   if (source.kind === 'late') return 'delay'
   return kind === 'sound' ? 'right' : isHarmful ? 'harmful' : 'wrong'

@@ -18,6 +18,7 @@ import { buildOverview } from '../../model/lanes/overview.ts'
 import type { Overview } from '../../model/lanes/overview.ts'
 import { withPlayerNames } from '../../model/student/player-names.ts'
 import type { PlayerNames } from '../../model/student/player-names.ts'
+import { markOf } from './answer-strip.tsx'
 
 const texts = debriefText.cluster
 
@@ -35,7 +36,7 @@ const symptomOf = ({ view }: Mission, violation: FactOf<'violated'> | undefined)
 function buildOwnOverview({ mission, debrief, round }: ClusterSummaryProps): Overview {
   const { node, lanes, reviews, safetyViolations: violations } = debrief
   const mistakes = reviews
-    .filter(({ kind }) => kind === 'mistake')
+    .filter(review => ['wrong', 'harmful'].includes(markOf(review)))
     .map(({ id, atMs, isHarmful }) => ({ id, atMs, node, isHarmful, text: texts.mistake }))
   const overview = buildOverview({ ...round, mission, lanes, mistakes, violations })
   // An invariant's name can be the very rule that the second try asks for.
