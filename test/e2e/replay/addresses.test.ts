@@ -143,6 +143,8 @@ describe.skipIf(isMissing('chromium'))('the address of a local recording', () =>
     await expect.poll(shownDigest).not.toBe('')
     const digest = await shownDigest()
     await browser.goto(`${app.served.url}/replay`)
+    // `goto` does not wait for its page, and the old one has the same digest.
+    await expect.poll(() => browser.read('.replay-card')).toContain(replayTexts.open.title)
     await browser.goto(address)
     await expect.poll(shownDigest).toBe(digest)
     await browser.evaluate(dropScript(second))
