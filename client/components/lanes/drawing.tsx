@@ -83,7 +83,7 @@ export function LanesDrawing({ layout, ownNode }: { layout: LanesLayout; ownNode
             <rect {...rectOf(box)} fill={isHatched ? `url(#${hatchId})` : undefined} />
             {label !== null && isHatched && label.x < box.x + box.width && (
               <rect
-                class="lanes-plate"
+                class="lanes-label-box"
                 x={label.x - PADDING + 0.5}
                 y={box.y + 0.5}
                 width={textWidth(label.text, FONT) + PADDING}

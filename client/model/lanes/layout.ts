@@ -25,7 +25,7 @@ const RIGHT_MARGIN = 18
 const GUTTER_SHARE_MAX = 0.28
 /** The least width of a fault's band, with the gap to the next. */
 const BAND_WIDTH_MIN = 8
-/** One lane alone gets one row. */
+/** The most rows that overlapping faults take. A drawing of a single node's lane has one row of faults. */
 const FAULT_ROWS_MAX = 4
 const TICK_SPACING_MIN = 56
 const TICK_INTERVALS_MS = [1_000, 5_000, 10_000, 30_000, 60_000, 120_000, 300_000, 600_000, 1_800_000]

@@ -51,7 +51,7 @@ interface Lane {
   node: NodeId
   states: readonly StateSpan[]
   mistakes: readonly MistakeMark[]
-  /** When the mission's adversary dropped or held a message of this node. It lasts too long to be told by a band. */
+  /** When the mission's adversary dropped or held a message of this node. The fault's band does not show when. */
   interceptedMs: readonly SimMs[]
 }
 

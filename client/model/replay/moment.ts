@@ -16,6 +16,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Incident, IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
+import { isPress } from '#shared/sim/model/view/contribution.ts'
 import { texts as all } from '#text/replay'
 import { isListedFault } from '../cluster/listed-faults.ts'
 import { describeState } from '../lanes/overview.ts'
@@ -84,15 +85,23 @@ function subjectOfBoard({ mission }: ReplayRound, screen: NodeScreen | null): st
   return drawScreen(mission, screen, COMPACT_BOARD, { isOwn: false, names: {} }).subject
 }
 
-/** `node` is null in the overview. */
-function atInstant({ round, lists }: Source, node: NodeId | null, atMs: SimMs): ShownMoment {
-  const screen = node === null ? null : (round.moments?.screenAt(node, atMs) ?? null)
+/** Its headline names no fault, because a reader would take that fault for the cause of whatever happens. */
+const overviewMoment = (): ShownMoment => ({
+  headline: texts.overview,
+  screen: null,
+  decision: null,
+  options: null,
+  incident: null,
+  subject: null,
+})
+
+function atInstant({ round, lists }: Source, node: NodeId, atMs: SimMs): ShownMoment {
+  const screen = round.moments?.screenAt(node, atMs) ?? null
   const fault = round.observer.faultsAt(atMs).findLast(isListedFault)
-  // Above the whole cluster, a fault would pass for the cause of whatever happens.
-  const background = node === null ? texts.overview : fault ? describeFault(fault.type, fault.params) : ''
+  const background = fault ? describeFault(fault.type, fault.params) : ''
   const isStopped = ({ reason, fromMs, toMs }: Period): boolean =>
     (reason === 'crashed' || reason === 'paused') && fromMs <= atMs && atMs < toMs
-  const stop = node === null ? undefined : lists.periodsOf(node).find(({ period }) => isStopped(period))?.period
+  const stop = lists.periodsOf(node).find(({ period }) => isStopped(period))?.period
   return {
     headline: stop ? texts.periods[stop.reason](stop) : background,
     screen,
@@ -129,8 +138,8 @@ function atIncident(source: Source, outline: IncidentOutline, instant: () => Sho
 function describeAuthor({ lists }: Source, { node, fromMs, firstFact }: Segment): string {
   const player = lists.playerAt(node, fromMs)
   if (player === 'bot') return all.change.bot
-  const isPress = firstFact?.kind === 'acted' && firstFact.rule === null && firstFact.isAutomatic !== true
-  return isPress && typeof player === 'object' && player.isDisclosed ? all.change.pressed : ''
+  const isDisclosed = typeof player === 'object' && player.isDisclosed
+  return isDisclosed && firstFact && isPress(firstFact) ? all.change.pressed : ''
 }
 
 /** Describes the end of a request with its start, or a violation with the mistake to which it was traced. */
@@ -157,7 +166,7 @@ export function momentAt(
   { row, node, atMs, showsCluster }: Pick<Position, 'row' | 'node' | 'atMs' | 'showsCluster'>,
 ): ShownMoment {
   const { mission, moments, evaluation } = source.round
-  const instant = (): ShownMoment => atInstant(source, showsCluster ? null : node, atMs)
+  const instant = (): ShownMoment => (showsCluster ? overviewMoment() : atInstant(source, node, atMs))
   switch (row?.kind) {
     case 'incident': {
       const moment = atIncident(source, row.outline, instant)
@@ -177,8 +186,9 @@ export function momentAt(
         headline: texts.stored({ node: row.node, verdict: row.answer.mistake?.severity ?? 'right' }),
       }
     case 'fault': {
-      const { counts, harm } = describeListedFault(source.round, row)
-      const detail = showsCluster ? `${counts} ${harm ?? ''}`.trim() : ''
+      // Outside the overview, the account below the panes says what the fault did.
+      const effect = showsCluster ? describeListedFault(source.round, row) : null
+      const detail = effect === null ? '' : `${effect.counts} ${effect.harm ?? ''}`.trim()
       return { ...instant(), headline: describeFault(row.fault.type, row.fault.params), detail }
     }
     case 'state': {

@@ -36,7 +36,7 @@ export function describeListedFault(
 
 /**
  * Says what a node had just received or done when a segment of its lane began. After an action it adds the message that
- * it answered, or else the last one that had arrived. It claims no cause.
+ * it answered, or else the last one that had arrived. It names no cause.
  */
 export function describeChange(
   { mission, evaluation, replayed }: ReplayRound,

@@ -25,7 +25,10 @@ function buildFor(navigator: ReplayNavigator, isForRoom: boolean): Overview {
 
 const overviews = { room: new WeakMap<ReplayNavigator, Overview>(), reader: new WeakMap<ReplayNavigator, Overview>() }
 
-/** Returns the overview for a replay's reader. For a whole room, it marks only the mistakes of the cluster's list. */
+/**
+ * Returns a replay's overview. `isForRoom` is set for a projector or a saved picture, which the whole class may see.
+ * Then only the mistakes in the cluster's list are marked.
+ */
 export const overviewOf = (navigator: ReplayNavigator, isForRoom: boolean): Overview =>
   getOrInsert(overviews[isForRoom ? 'room' : 'reader'], navigator, () => buildFor(navigator, isForRoom))
 
