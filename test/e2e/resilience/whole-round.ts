@@ -82,7 +82,7 @@ export async function playFullRound(
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
   await browser.goto(`${url}/replay/${id}`)
   await expectText('.replay .lanes-drawing')
-  await browser.click('[data-side="truth"] [role="radio"]:nth-child(2)')
+  await browser.click('[aria-label="How to show what was true"] [role="radio"]:nth-child(2)')
   await expectText('.replay-diagram .seq-drawing')
   await browser.goto(`${url}/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector}`)
   await expectText('.projector-chart h1')
