@@ -148,7 +148,7 @@ function IsolationNote({ navigator: { round, position, lists } }: { navigator: R
 export function MomentAccount({ navigator, moment }: { navigator: ReplayNavigator; moment: ShownMoment }) {
   const { mission } = navigator.round
   const { row, showsCluster } = navigator.position
-  // In the overview, the line below the headline explains the moment. More text here would shrink the lanes.
+  // In the overview, the line below the headline explains the moment. More text here would shrink the stage.
   if (showsCluster) return <div class="replay-account">{row?.kind === 'question' && <Tally {...row.question} />}</div>
   const { decision, incident } = moment
   const advice = decision && describeAdvice(mission, decision)

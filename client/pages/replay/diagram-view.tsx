@@ -37,10 +37,7 @@ function Diagram({
   const diagrams = useMemo(() => new ReplayDiagrams(round), [round])
   const moment = isPlaying ? null : decision
   const followsCursor = moment === null && width > 0
-  const intervals = useMemo(
-    () => (followsCursor ? diagrams.divide(node, { width, height }) : []),
-    [diagrams, followsCursor, node, width, height],
-  )
+  const intervals = followsCursor ? diagrams.divide(node, { width, height }) : []
   const interval = intervalAt(intervals, atMs)
   const next = interval ? diagrams.nextDecision(interval, atMs) : null
   const diagram = useMemo(() => {

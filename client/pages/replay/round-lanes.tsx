@@ -70,7 +70,7 @@ export function RoundLanes({ navigator, node, isProjected = false, isStill = fal
   )
 }
 
-/** The page's lanes of all nodes. Once shown, they stay laid out behind a mistake, so that the way back is quick. */
+/** The lanes of all nodes. When the reader leaves the overview they are only hidden, so that returning is quick. */
 export function ClusterLanes({ isShown, ...props }: RoundLanesProps & { isShown: boolean }) {
   const wasShown = useRef(false)
   wasShown.current ||= isShown
